@@ -1,9 +1,11 @@
 package org.candour.body;
 
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.Deputises;
 import org.candour.body.appointment.Holding;
 import org.candour.body.appointment.HoldsPost;
@@ -14,20 +16,33 @@ record Claim(Seat seat, AttendanceClass as, Appointment by) {
 
   /** The claims on a seat, membership before deputising. */
   static List<Claim> on(Body body, Seat seat, List<Appointment> held) {
-    Deputises deputy = new Deputises(body.id(), seat.id());
-    return Stream.concat(
-            held.stream()
-                .filter(a -> member(body, seat, a.holding()))
-                .map(a -> new Claim(seat, AttendanceClass.MEMBER, a)),
-            held.stream()
-                .filter(a -> a.holding().equals(deputy))
-                .map(a -> new Claim(seat, AttendanceClass.DEPUTY, a)))
-        .toList();
+    List<Claim> claims = new ArrayList<>();
+    for (Appointment one : held) {
+      if (member(body, seat, one.holding())) {
+        claims.add(new Claim(seat, AttendanceClass.MEMBER, one));
+      }
+    }
+    for (Appointment one : held) {
+      if (one.holding() instanceof Deputises its
+          && its.equals(new Deputises(body.id(), seat.id()))) {
+        claims.add(new Claim(seat, AttendanceClass.DEPUTY, one));
+      }
+    }
+    return claims;
+  }
+
+  /** The claims of everybody who would hold a seat as its member on a day. */
+  static List<Claim> ofMembers(Body body, Seat seat, Appointments appointments, LocalDate day) {
+    List<Appointment> held =
+        new ArrayList<>(appointments.to(new HoldsSeat(body.id(), seat.id()), day));
+    seat.posts().forEach(post -> held.addAll(appointments.to(new HoldsPost(post), day)));
+    return on(body, seat, held);
   }
 
   private static boolean member(Body body, Seat seat, Holding holding) {
-    return holding.equals(new HoldsSeat(body.id(), seat.id()))
-        || (holding instanceof HoldsPost holds && seat.posts().contains(holds.post()));
+    return holding instanceof HoldsPost holds
+        ? seat.posts().contains(holds.post())
+        : holding.equals(new HoldsSeat(body.id(), seat.id()));
   }
 
   /** Why the claim does not carry, whatever the case. */

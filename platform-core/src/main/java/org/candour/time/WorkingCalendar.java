@@ -3,10 +3,9 @@ package org.candour.time;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
-import java.util.Collections;
+import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,9 +32,7 @@ public record WorkingCalendar(
     Map<String, List<LocalDate>> meetings) {
 
   public WorkingCalendar {
-    Map<LocalDate, String> weekdays = new LinkedHashMap<>(new TreeMap<>(closures));
-    weekdays.keySet().removeIf(WorkingCalendar::weekend);
-    closures = Collections.unmodifiableMap(weekdays);
+    closures = ClosedWeekdays.of(closures);
     office = Set.copyOf(office);
     meetings = Map.copyOf(meetings);
   }
@@ -56,8 +53,7 @@ public record WorkingCalendar(
     if (office.isEmpty()) {
       return this;
     }
-    Map<LocalDate, String> others = new TreeMap<>(closures);
-    others.keySet().removeAll(office);
+    Map<LocalDate, String> others = ClosedWeekdays.of(closures).without(office);
     return new WorkingCalendar(name, version, others, knownUntil, Set.of(), meetings);
   }
 
@@ -100,9 +96,7 @@ public record WorkingCalendar(
 
   /** The closures from one day until another, the second not included, in order of date. */
   public List<Skipped> closedBetween(LocalDate from, LocalDate until) {
-    return from.isBefore(until)
-        ? from.datesUntil(until).filter(closures::containsKey).map(this::skipped).toList()
-        : List.of();
+    return ClosedWeekdays.of(closures).between(from, until);
   }
 
   /**
@@ -125,11 +119,8 @@ public record WorkingCalendar(
 
   /** Whether a Saturday or Sunday lies from one day until another, the second not included. */
   static boolean weekendBetween(LocalDate from, LocalDate until) {
-    return from.isBefore(until) && from.datesUntil(until).anyMatch(WorkingCalendar::weekend);
-  }
-
-  private Skipped skipped(LocalDate day) {
-    return new Skipped(day, closures.getOrDefault(day, ""));
+    LocalDate first = weekend(from) ? from : from.with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
+    return first.isBefore(until);
   }
 
   /** By which a case says what it was reckoned by, so that it changes with what is counted from. */

@@ -2,22 +2,56 @@ package org.candour.body.appointment;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
+import org.jspecify.annotations.Nullable;
 
 /** Who held what, at each date. */
-public record Appointments(List<Appointment> all) {
-  public Appointments {
-    all = List.copyOf(all);
+public final class Appointments {
+  private final List<Appointment> all;
+
+  // Every step of every case asks who holds what, and a partnership has hundreds of appointments.
+  private final Map<PersonId, List<Appointment>> byPerson;
+  private final Map<Holding, List<Appointment>> byHolding;
+  private final List<Appointment> left;
+
+  public Appointments(List<Appointment> all) {
+    this.all = List.copyOf(all);
+    this.byPerson = all.stream().collect(Collectors.groupingBy(Appointment::person));
+    this.byHolding = all.stream().collect(Collectors.groupingBy(Appointment::holding));
+    this.left = all.stream().filter(a -> a.left().isPresent()).toList();
+  }
+
+  public List<Appointment> all() {
+    return all;
   }
 
   /** What a person holds on a day. */
   public List<Appointment> heldBy(PersonId person, LocalDate day) {
-    return on(day).filter(a -> a.person().equals(person)).toList();
+    return held(byPerson.get(person), day);
+  }
+
+  /** The appointments to exactly this on a day. */
+  public List<Appointment> to(Holding holding, LocalDate day) {
+    return held(byHolding.get(holding), day);
+  }
+
+  private static List<Appointment> held(@Nullable List<Appointment> some, LocalDate day) {
+    if (some == null) {
+      return List.of();
+    }
+    List<Appointment> held = new ArrayList<>(some);
+    held.removeIf(a -> !a.on(day));
+    return Collections.unmodifiableList(held);
   }
 
   /** Who holds a post on a day. */
@@ -27,33 +61,30 @@ public record Appointments(List<Appointment> all) {
 
   /** Who was given exactly this on a day. */
   public List<PersonId> holding(Holding holding, LocalDate day) {
-    return on(day)
-        .filter(a -> a.holding().equals(holding))
-        .map(Appointment::person)
-        .distinct()
-        .toList();
+    return to(holding, day).stream().map(Appointment::person).distinct().toList();
   }
 
   /** Whether somebody holds this post for this agency on a day. */
   public boolean has(String post, String agency, LocalDate day) {
-    return on(day)
-        .anyMatch(a -> a.agency().equals(agency) && a.holding().equals(new HoldsPost(post)));
+    return to(new HoldsPost(post), day).stream().anyMatch(a -> a.agency().equals(agency));
   }
 
   /** The posts a person holds on a day. */
   public Set<String> postsOf(PersonId person, LocalDate day) {
-    return heldBy(person, day).stream()
-        .map(Appointment::holding)
-        .filter(HoldsPost.class::isInstance)
-        .map(holding -> ((HoldsPost) holding).post())
-        .collect(Collectors.toUnmodifiableSet());
+    Set<String> posts = new HashSet<>();
+    for (Appointment one : heldBy(person, day)) {
+      if (one.holding() instanceof HoldsPost holds) {
+        posts.add(holds.post());
+      }
+    }
+    return Collections.unmodifiableSet(posts);
   }
 
   /** The agencies a person acts for on a day. */
   public Set<String> agenciesOf(PersonId person, LocalDate day) {
-    return heldBy(person, day).stream()
-        .map(Appointment::agency)
-        .collect(Collectors.toUnmodifiableSet());
+    Set<String> agencies = new HashSet<>();
+    heldBy(person, day).forEach(one -> agencies.add(one.agency()));
+    return Collections.unmodifiableSet(agencies);
   }
 
   /**
@@ -62,7 +93,10 @@ public record Appointments(List<Appointment> all) {
    */
   public Appointments at(Instant moment) {
     LocalDate day = Civil.dayOf(moment);
-    return new Appointments(all.stream().filter(a -> !a.on(day) || a.at(moment)).toList());
+    Predicate<Appointment> gone = a -> a.on(day) && !a.at(moment);
+    return left.stream().noneMatch(gone)
+        ? this
+        : new Appointments(all.stream().filter(gone.negate()).toList());
   }
 
   /** The same without what one person holds by this very appointment. */
@@ -72,5 +106,15 @@ public record Appointments(List<Appointment> all) {
 
   public Stream<Appointment> on(LocalDate day) {
     return all.stream().filter(a -> a.on(day));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Appointments its && all.equals(its.all);
+  }
+
+  @Override
+  public int hashCode() {
+    return all.hashCode();
   }
 }

@@ -2,6 +2,7 @@ package org.candour.engine.progress;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -58,8 +59,14 @@ public final class Ways {
       StepStanding decision = standing.apply(endorsement.of());
       closed |= decision.state() == State.NOT_ASKED;
     }
-    // to tell two of them apart every word about them is read
-    return new Way(closed, first.size() < 2 ? first : first.stream().distinct().toList());
+    return new Way(closed, first.size() < 2 ? first : distinct(first));
+  }
+
+  /** By their ids: to compare the steps themselves every word about them would be read. */
+  private static List<List<StepStanding>> distinct(List<List<StepStanding>> first) {
+    Map<List<String>, List<StepStanding>> byIds = new LinkedHashMap<>();
+    first.forEach(any -> byIds.putIfAbsent(any.stream().map(s -> s.step().id()).toList(), any));
+    return List.copyOf(byIds.values());
   }
 
   /** Whichever of these comes first; one that is not for this case is no way at all. */
