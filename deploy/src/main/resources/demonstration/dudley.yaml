@@ -1,4 +1,4 @@
-# Invented cases. No case here happened. T-3 is three weekdays before the first start.
+# Invented cases. No case here happened. T-3 is three working days before the first start.
 
 - what: a referral of yesterday
   lines:

@@ -19,6 +19,7 @@ import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.people.PeopleView;
+import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.opening.Holder;
 import org.candour.deploy.opening.PartnershipOpening;
 import org.candour.framework.Framework;
@@ -162,7 +163,8 @@ public class Demonstration {
    */
   public List<String> play(PartnershipId partnership) {
     Framework framework = opening.framework(partnership);
-    ScriptDates days = new ScriptDates(Civil.dayOf(clock.instant()));
+    ScriptDates days =
+        new ScriptDates(Civil.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
     List<String> endedEarly = new ArrayList<>();
     for (JsonNode invented : Data.read(partnership.value())) {
       try {

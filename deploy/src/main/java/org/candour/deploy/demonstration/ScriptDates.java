@@ -4,19 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.time.Civil;
+import org.candour.time.WorkingCalendar;
 
 /**
- * Puts dates into a script: {@code T-3} is three weekdays before the first start, {@code T+2 10:00}
- * is ten o'clock in London two weekdays after it.
+ * Puts dates into a script: {@code T-3} is three working days before the first start, {@code T+2
+ * 10:00} is ten o'clock in London two working days after it.
  */
-record ScriptDates(LocalDate today) {
+record ScriptDates(LocalDate today, WorkingCalendar calendar) {
   private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
 
   /** The line with every relative date and every name replaced. */
@@ -37,7 +37,7 @@ record ScriptDates(LocalDate today) {
   private String text(String text, Map<String, String> named) {
     Matcher relative = RELATIVE.matcher(text);
     if (relative.matches()) {
-      LocalDate day = weekdays(Integer.parseInt(relative.group(1)));
+      LocalDate day = workingDays(Integer.parseInt(relative.group(1)));
       return relative.group(2) == null
           ? day.toString()
           : day.atTime(LocalTime.parse(relative.group(2)))
@@ -48,12 +48,12 @@ record ScriptDates(LocalDate today) {
     return text.startsWith("$") ? named.getOrDefault(text, text) : text;
   }
 
-  private LocalDate weekdays(int count) {
+  private LocalDate workingDays(int count) {
     LocalDate day = today;
     int step = count < 0 ? -1 : 1;
     for (int left = Math.abs(count); left > 0; ) {
       day = day.plusDays(step);
-      left -= day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) > 0 ? 0 : 1;
+      left -= calendar.works(day) ? 1 : 0;
     }
     return day;
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
 import java.util.Map;
 import org.candour.api.json.Wire;
+import org.candour.config.calendar.BankHolidays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,12 @@ class ScriptDatesTest {
   void in_weekdays() {
     assertEquals("2026-07-10", read("T-3", WEDNESDAY));
     assertEquals("2026-07-20", read("T+3", WEDNESDAY));
+  }
+
+  @Test
+  void so_that_nobody_meets_on_a_bank_holiday() {
+    assertEquals("2026-12-30", read("T+2", LocalDate.parse("2026-12-24")));
+    assertEquals("2026-12-24", read("T-1", LocalDate.parse("2026-12-29")));
   }
 
   @Test
@@ -39,6 +46,9 @@ class ScriptDatesTest {
   private static String read(String text, LocalDate today) {
     JsonNode line =
         Wire.MAPPER.createObjectNode().set("a", Wire.MAPPER.createArrayNode().add(text));
-    return new ScriptDates(today).in(line, Map.of("$case", "CASE-1")).at("/a/0").asText();
+    return new ScriptDates(today, BankHolidays.of(BankHolidays.ENGLAND_AND_WALES))
+        .in(line, Map.of("$case", "CASE-1"))
+        .at("/a/0")
+        .asText();
   }
 }
