@@ -2,7 +2,7 @@ package org.candour.framework;
 
 import java.time.LocalDate;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,19 +86,19 @@ public record Framework(
     Set<String> approving,
     ReminderLadder reminders) {
   public Framework {
-    words = inOrder(words);
-    agencies = inOrder(agencies);
-    posts = inOrder(posts);
-    bodies = inOrder(bodies);
-    facts = inOrder(facts);
-    reviews = inOrder(reviews);
-    ladders = inOrder(ladders);
-    rules = inOrder(rules);
-    appointmentAsks = inOrder(appointmentAsks);
-    duties = inOrder(duties);
-    occasions = inOrder(occasions);
-    papers = inOrder(papers);
-    tags = inOrder(tags);
+    words = Parts.of(words);
+    agencies = Parts.of(agencies);
+    posts = Parts.of(posts);
+    bodies = Parts.of(bodies);
+    facts = Parts.of(facts);
+    reviews = Parts.of(reviews);
+    ladders = Parts.of(ladders);
+    rules = Parts.of(rules);
+    appointmentAsks = Parts.of(appointmentAsks);
+    duties = Parts.of(duties);
+    occasions = Parts.of(occasions);
+    papers = Parts.of(papers);
+    tags = Parts.of(tags);
     beside = List.copyOf(beside);
     approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
   }
@@ -234,10 +234,6 @@ public record Framework(
         reminders);
   }
 
-  private static <T> Map<String, T> inOrder(Map<String, T> map) {
-    return Collections.unmodifiableMap(new LinkedHashMap<>(map));
-  }
-
   /** Every type of review, and after them the duties of the case itself. */
   public List<ReviewType> pathways() {
     return Stream.concat(reviews.values().stream(), ofCase.stream()).toList();
@@ -251,7 +247,14 @@ public record Framework(
 
   /** The bodies from whose own calendar something is counted. */
   public Set<String> calendarsRead() {
-    return pathways().stream()
+    Set<String> all = new HashSet<>(calendarsRead(ofCase.stream()));
+    all.addAll(
+        Parts.of(reviews).derived("calendars", () -> calendarsRead(reviews.values().stream())));
+    return all;
+  }
+
+  private static Set<String> calendarsRead(Stream<ReviewType> types) {
+    return types
         .flatMap(type -> type.steps().stream())
         .flatMap(step -> step.limits().stream())
         .flatMap(limit -> limit.shape().anchors().stream())
@@ -269,7 +272,22 @@ public record Framework(
   /** The fact of this id, else the first question of that id. */
   public Optional<Field> field(String id) {
     return Optional.ofNullable(facts.get(id))
-        .or(() -> questions().stream().filter(field -> field.id().equals(id)).findFirst());
+        .or(
+            () ->
+                Optional.ofNullable(
+                    Parts.of(reviews).derived("questions", this::ofReviews).get(id)))
+        .or(
+            () ->
+                ofCase.stream()
+                    .flatMap(ReviewType::questions)
+                    .filter(field -> field.id().equals(id))
+                    .findFirst());
+  }
+
+  private Map<String, Field> ofReviews() {
+    return reviews.values().stream()
+        .flatMap(ReviewType::questions)
+        .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
   }
 
   /** The body of this id. */
@@ -279,7 +297,8 @@ public record Framework(
 
   /** What owners need to know to say who may act for them. */
   public Owner.Seats seats(Appointments appointments, Facts facts) {
-    return new Owner.Seats(register(), plainBodies(), appointments, facts, scrutinising());
+    Map<String, Body> plain = Parts.of(bodies).derived("plain", this::plainBodies);
+    return new Owner.Seats(register(), plain, appointments, facts, scrutinising());
   }
 
   /** Its agencies and posts, for words. */
@@ -294,19 +313,21 @@ public record Framework(
 
   /** The ids of the posts that run the partnership, in its order. */
   public Set<String> running() {
-    return posts(Post::runs);
+    return Parts.of(posts).derived("running", () -> posts(Post::runs));
   }
 
   /** The ids of the posts that scrutinise it, in its order. */
   public Set<String> scrutinising() {
-    return posts(Post::scrutinises);
+    return Parts.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
   }
 
   private Set<String> posts(Predicate<Post> which) {
     return posts.values().stream()
         .filter(which)
         .map(Post::id)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+        .collect(
+            Collectors.collectingAndThen(
+                Collectors.toCollection(LinkedHashSet<String>::new), Collections::unmodifiableSet));
   }
 
   /**

@@ -8,6 +8,8 @@ final class Years {
 
   private static final LocalDate FIRST = LocalDate.of(When.FIRST_YEAR, 1, 1);
   private static final LocalDate AFTER = LocalDate.of(When.LAST_YEAR + 1, 1, 1);
+  private static final Instant BEGIN = Civil.startOf(FIRST);
+  private static final Instant END = Civil.startOf(AFTER);
 
   private Years() {}
 
@@ -16,7 +18,7 @@ final class Years {
   }
 
   static void check(Instant instant) {
-    check(!instant.isBefore(Civil.startOf(FIRST)) && instant.isBefore(Civil.startOf(AFTER)));
+    check(!instant.isBefore(BEGIN) && instant.isBefore(END));
   }
 
   private static void check(boolean within) {

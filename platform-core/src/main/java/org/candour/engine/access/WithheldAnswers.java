@@ -53,9 +53,7 @@ final class WithheldAnswers {
     this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
     this.person = person;
     this.agencies = caseFile.held(now.about()).agenciesOf(person, Civil.dayOf(now.about()));
-    Standing standing =
-        Standing.of(caseFile.frameworks(), caseFile.appointments(), person, now.about());
-    this.seesAll = !standing.everyCase().isEmpty();
+    this.seesAll = authority.office(person).isPresent();
     this.begun = now.reviews().stream().map(ReviewStanding::review).collect(Collectors.toSet());
     now.reviews().forEach(review -> read(review, now));
   }

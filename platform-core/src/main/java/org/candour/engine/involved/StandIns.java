@@ -1,15 +1,12 @@
 package org.candour.engine.involved;
 
-import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.body.Body;
 import org.candour.body.Post;
 import org.candour.body.Register;
 import org.candour.body.Seating;
 import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
@@ -23,14 +20,11 @@ public record StandIns(Authority authority) {
 
   /** Who holds the policy's contact post for this agency. */
   public Set<PersonId> contacts(String agency) {
-    Set<String> posts =
-        authority.framework().stream()
-            .flatMap(framework -> framework.posts().values().stream())
-            .filter(Post::inEvery)
-            .map(Post::id)
-            .collect(Collectors.toSet());
-    return held(agency, a -> a.holding() instanceof HoldsPost it && posts.contains(it.post()))
-        .stream()
+    return authority.framework().stream()
+        .flatMap(framework -> framework.posts().values().stream())
+        .filter(Post::inEvery)
+        .flatMap(post -> authority.held().to(new HoldsPost(post.id()), authority.day()).stream())
+        .filter(held -> held.agency().equals(agency))
         .map(Appointment::person)
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -40,17 +34,10 @@ public record StandIns(Authority authority) {
    * or scrutinises, speaks for no agency.
    */
   public boolean sits(String agency, Body body, Register register) {
-    List<Appointment> theirs = held(agency, a -> authority.office(a.person()).isEmpty());
-    Seating seating = new Seating(register, body, new Appointments(theirs));
-    return body.seats().stream().anyMatch(seat -> seating.members(seat, authority.day()) > 0);
-  }
-
-  private List<Appointment> held(String agency, Predicate<Appointment> which) {
-    return authority
-        .held()
-        .on(authority.day())
-        .filter(a -> a.agency().equals(agency))
-        .filter(which)
-        .toList();
+    Seating seating = new Seating(register, body, authority.held());
+    return body.seats().stream()
+        .flatMap(seat -> seating.holders(seat, authority.day()))
+        .anyMatch(
+            held -> held.agency().equals(agency) && authority.office(held.person()).isEmpty());
   }
 }

@@ -2,11 +2,11 @@ package org.candour.engine.ruling;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.Holding;
 import org.candour.body.appointment.HoldsPost;
@@ -90,10 +90,13 @@ public record Authority(Optional<Framework> framework, Appointments held, LocalD
   /** By which of their posts somebody sees to the whole partnership, by its name; empty: none. */
   public Optional<String> office(PersonId person) {
     Set<String> theirs = postsOf(person);
-    return Stream.of(running(), scrutinising())
-        .flatMap(posts -> posts.stream().filter(theirs::contains).sorted())
-        .findFirst()
+    return first(running(), theirs)
+        .or(() -> first(scrutinising(), theirs))
         .flatMap(post -> framework.map(its -> its.register().postName(post)));
+  }
+
+  private static Optional<String> first(Set<String> posts, Set<String> theirs) {
+    return theirs.stream().filter(posts::contains).min(Comparator.naturalOrder());
   }
 
   /**
