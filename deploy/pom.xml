@@ -24,6 +24,9 @@
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <biweekly.version>0.6.8</biweekly.version>
     <keycloak.version>26.7.3</keycloak.version>
+    <flowable.version>7.2.0</flowable.version>
+    <!-- only the profile "beside" has what this needs -->
+    <not.compiled>**/FlowableSide.java</not.compiled>
   </properties>
 
   <dependencies>
@@ -214,6 +217,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <testExcludes>
+            <testExclude>${not.compiled}</testExclude>
+          </testExcludes>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -414,4 +426,49 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- a general case engine, for "deploy/measure beside": no other build fetches it, and none ships it -->
+      <id>beside</id>
+      <properties>
+        <not.compiled>nothing</not.compiled>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.flowable</groupId>
+          <artifactId>flowable-cmmn-engine</artifactId>
+          <version>${flowable.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <!-- the service brings its own of these -->
+            <exclusion>
+              <groupId>org.slf4j</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.eclipse.angus</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.flowable</groupId>
+          <artifactId>flowable-dmn-engine-configurator</artifactId>
+          <version>${flowable.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.slf4j</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.eclipse.angus</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -3,10 +3,14 @@ package org.candour.deploy.measure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /** How much work is done a second. */
 final class Rate {
@@ -29,6 +33,28 @@ final class Rate {
       return done * 1e9 / (System.nanoTime() - begin);
     } finally {
       threads.shutdownNow();
+    }
+  }
+
+  /** So many pieces of work, numbered from 0: each thread takes the next. */
+  static double perSecond(int threads, int pieces, IntConsumer work) throws Exception {
+    AtomicInteger next = new AtomicInteger();
+    Callable<Void> each =
+        () -> {
+          for (int piece = next.getAndIncrement(); piece < pieces; piece = next.getAndIncrement()) {
+            work.accept(piece);
+          }
+          return null;
+        };
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
+    try {
+      long begin = System.nanoTime();
+      for (Future<Void> done : pool.invokeAll(Collections.nCopies(threads, each))) {
+        done.get();
+      }
+      return pieces * 1e9 / (System.nanoTime() - begin);
+    } finally {
+      pool.shutdownNow();
     }
   }
 

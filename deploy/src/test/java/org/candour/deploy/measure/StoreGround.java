@@ -43,7 +43,7 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
   static final String LARGE = "large";
   static final int FEW = 1_000;
   static final int MANY = 20_000;
-  private static final String MODEL = "mk-together";
+  static final String MODEL = "mk-together";
   private static final PersonId PERSON = new PersonId("grace-adeyemi");
 
   /** Whose lists are measured: somebody of the business unit, for whom every case opens. */
@@ -149,14 +149,14 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     return done(casework.cases().on(who(SMALL), CaseRows.reference(number), FACTS, Terms.now()));
   }
 
-  private static CaseView done(Outcome<CaseView> outcome) {
+  static CaseView done(Outcome<CaseView> outcome) {
     if (outcome instanceof Outcome.Done<CaseView> done) {
       return done.now();
     }
     throw new IllegalStateException(outcome.toString());
   }
 
-  private static final Command.Refer REFERRAL =
+  static final Command.Refer REFERRAL =
       new Command.Refer(
           "child-rapid-review",
           "mkcc",

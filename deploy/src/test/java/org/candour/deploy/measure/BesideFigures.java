@@ -1,0 +1,179 @@
+package org.candour.deploy.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.launch.DatabaseClient;
+import org.candour.deploy.opening.OwnDatabase;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * The service's store and a general case engine by turns, in one database. In each round both open
+ * as many cases, bring them into mid-course and read all they have, so that both hold the same at
+ * every turn. {@code deploy/measure beside} runs it.
+ */
+@DisplayName("Figures beside a general engine")
+@EnabledIfSystemProperty(named = "candour.measure", matches = "true")
+class BesideFigures {
+  private static final int THREADS = 4;
+  private static final int WARM = 2;
+  private static final int RUNS = 3;
+
+  /** In each round. With fewer it is only a trial: Java is cold, and every case was read lately. */
+  private static final int CASES = Integer.getInteger("candour.measure.cases", 1_000);
+
+  /** One engine with the cases that it has. */
+  private record Turn(Side side, List<String> cases) {
+    Turn(Side side) {
+      this(side, Collections.synchronizedList(new ArrayList<>()));
+    }
+
+    double open() throws Exception {
+      return Rate.perSecond(THREADS, CASES, i -> cases.add(side.open()));
+    }
+
+    double record() throws Exception {
+      List<List<Runnable>> entries = newest(CASES).stream().map(side::entries).toList();
+      entries.forEach(its -> assertEquals(Side.ENTRIES, its.size()));
+      return Side.ENTRIES
+          * Rate.perSecond(THREADS, CASES, i -> entries.get(i).forEach(Runnable::run));
+    }
+
+    /** Each once, the oldest first: more lie between two readings than the service keeps. */
+    double readEach() throws Exception {
+      side.aMinuteLater();
+      return Rate.perSecond(THREADS, cases.size(), i -> side.read(cases.get(i)));
+    }
+
+    /** Those that were read last, again and again. */
+    double readAgain() throws Exception {
+      List<String> lately = newest(CASES / 2);
+      return Rate.perSecond(THREADS, 3 * CASES, i -> side.read(lately.get(i % lately.size())));
+    }
+
+    double overdue() throws Exception {
+      return Rate.perSecond(THREADS, 5 * CASES, i -> side.overdue());
+    }
+
+    private List<String> newest(int many) {
+      return List.copyOf(cases.subList(cases.size() - many, cases.size()));
+    }
+  }
+
+  private interface Work {
+    double perSecond(Turn turn) throws Exception;
+  }
+
+  /** A kind of work, with how often a second each did it in every round. */
+  private record Row(String what, int aim, Work work, List<Double> ours, List<Double> theirs) {
+    Row(String what, int aim, Work work) {
+      this(what, aim, work, new ArrayList<>(), new ArrayList<>());
+    }
+
+    /** Each goes first by turns: the database is still writing for whoever went before. */
+    void take(Turn candour, Turn flowable) throws Exception {
+      if (ours.size() % 2 == 0) {
+        ours.add(work.perSecond(candour));
+        theirs.add(work.perSecond(flowable));
+      } else {
+        theirs.add(work.perSecond(flowable));
+        ours.add(work.perSecond(candour));
+      }
+    }
+
+    void print() {
+      double[] times = runs().mapToDouble(i -> ours.get(i) / theirs.get(i)).sorted().toArray();
+      System.out.printf(
+          Locale.UK,
+          "%-30s %,9.0f %,9.0f %7.2f %4d   %.2f to %.2f%n",
+          what,
+          Rate.median(runs().mapToDouble(ours::get).toArray()),
+          Rate.median(runs().mapToDouble(theirs::get).toArray()),
+          Rate.median(times),
+          aim,
+          times[0],
+          times[RUNS - 1]);
+    }
+
+    private static IntStream runs() {
+      return IntStream.range(WARM, WARM + RUNS);
+    }
+  }
+
+  @Test
+  void both_by_turns() throws Exception {
+    try (OwnDatabase database = OwnDatabase.start();
+        Side candour = new CandourSide(database.store());
+        Side flowable = flowable(database.database().owner())) {
+      DatabaseClient server = new DatabaseClient(database.home().folder());
+      // room for all of both, or the one with more bytes a case would wait for the disk
+      assertEquals(
+          "",
+          server.says(
+              "set global innodb_buffer_pool_size = 2 << 30, innodb_log_file_size = 512 << 20"));
+      double oursBefore = kilobytes(server, OURS);
+      double theirsBefore = kilobytes(server, THEIRS);
+      compare(new Turn(candour), new Turn(flowable));
+      int cases = (WARM + RUNS) * CASES;
+      double ours = (kilobytes(server, OURS) - oursBefore) / cases;
+      double theirs = (kilobytes(server, THEIRS) - theirsBefore) / cases;
+      System.out.printf(
+          Locale.UK,
+          "%-30s %9.1f %9.1f %7.2f%n",
+          "kB a case, of %,d".formatted(cases),
+          ours,
+          theirs,
+          ours / theirs);
+    }
+  }
+
+  /** By its name, since it is compiled only where the build has Flowable. */
+  private static Side flowable(DatabaseLogin owner) throws ReflectiveOperationException {
+    return Class.forName(Side.class.getPackageName() + ".FlowableSide")
+        .asSubclass(Side.class)
+        .getDeclaredConstructor(DatabaseLogin.class)
+        .newInstance(owner);
+  }
+
+  private static void compare(Turn candour, Turn flowable) throws Exception {
+    List<Row> rows =
+        List.of(
+            new Row("open a case", 3, Turn::open),
+            new Row("record an entry", 2, Turn::record),
+            new Row("a case whole, not read lately", 3, Turn::readEach),
+            new Row("a case whole, read lately", 3, Turn::readAgain),
+            new Row("the overdue page", 1, Turn::overdue));
+    for (int round = 0; round < WARM + RUNS; round++) {
+      for (Row row : rows) {
+        row.take(candour, flowable);
+      }
+    }
+    System.out.printf(
+        "%-30s %9s %9s %7s %4s   %s%n",
+        "a second, " + THREADS + " threads",
+        "Candour",
+        "Flowable",
+        "times",
+        "aim",
+        "in single runs");
+    rows.forEach(Row::print);
+  }
+
+  private static final String THEIRS = "table_name rlike '^(ACT|FLW)_'";
+  private static final String OURS = "not " + THEIRS;
+
+  /** Of these tables with their indexes. */
+  private static double kilobytes(DatabaseClient server, String tables) {
+    String from = " from information_schema.tables where table_schema = 'candour' and " + tables;
+    server.says(
+        "use candour; analyze table " + server.says("select group_concat(table_name)" + from));
+    return Long.parseLong(server.says("select sum(data_length + index_length)" + from)) / 1e3;
+  }
+}

@@ -1,0 +1,118 @@
+package org.candour.deploy.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.Terms;
+import org.candour.casework.command.Who;
+import org.candour.casework.request.Policies;
+import org.candour.casework.store.DueFilter;
+import org.candour.casework.store.Store;
+import org.candour.criteria.Value;
+import org.candour.deploy.demonstration.Demonstration;
+import org.candour.deploy.demonstration.WithoutFiles;
+import org.candour.deploy.opening.OwnDatabase;
+import org.candour.deploy.opening.PartnershipOpening;
+import org.candour.journal.Basis;
+import org.candour.pathway.ReviewType;
+import org.candour.time.At;
+import org.candour.time.When;
+
+/** The service without its server: a child's rapid review by a shipped framework. */
+final class CandourSide implements Side {
+  private static final Who WHO = StoreGround.who(StoreGround.MODEL);
+  private static final String REVIEW = "review-1";
+
+  /** It is for others to do: the business unit reports that they have. */
+  private static final Command.OnCase OF_OTHERS =
+      step(REVIEW, "national-panel-notice", Map.of("panel-reference", new Value.Text("NP-1")));
+
+  private static final List<Command.OnCase> COMMANDS =
+      List.of(
+          step(REVIEW, "referral-form", Map.of()),
+          new Command.DoStep(
+              REVIEW,
+              "threshold-agreement",
+              Optional.empty(),
+              Optional.of("strategy-meeting"),
+              Map.of()),
+          step(REVIEW, "begin", Map.of()),
+          step(ReviewType.OF_CASE, "serious-incident-notification", Map.of()),
+          OF_OTHERS,
+          step(REVIEW, "strategy-minutes", Map.of("decided", new Value.Text("Done as agreed."))),
+          fact("looked-after"),
+          fact("normally-resident"),
+          fact("improvements"));
+
+  private final AtomicLong minutes = new AtomicLong();
+  private final Store store;
+  private final Casework casework;
+
+  CandourSide(Store store) {
+    InstantSource clock = () -> Instant.now().plusSeconds(60 * minutes.get());
+    this.store = store;
+    this.casework = new Casework(store, new Policies(OwnDatabase.TEXTS), clock);
+    PartnershipOpening opening = new PartnershipOpening(store, OwnDatabase.TEXTS, clock);
+    new Demonstration(null, opening, casework, new WithoutFiles(), clock).open();
+  }
+
+  private static Command.OnCase step(String review, String step, Map<String, Value> answers) {
+    return new Command.DoStep(review, step, Optional.empty(), Optional.empty(), answers);
+  }
+
+  private static Command.OnCase fact(String fact) {
+    return new Command.RecordFacts(Map.of(fact, new Value.YesNo(true)));
+  }
+
+  @Override
+  public String open() {
+    return StoreGround.done(casework.cases().refer(WHO, StoreGround.REFERRAL, Terms.now()))
+        .reference();
+  }
+
+  @Override
+  public List<Runnable> entries(String id) {
+    return COMMANDS.stream()
+        .<Runnable>map(
+            command ->
+                () -> StoreGround.done(casework.cases().on(WHO, id, command, terms(command))))
+        .toList();
+  }
+
+  private Terms terms(Command.OnCase command) {
+    if (!command.equals(OF_OTHERS)) {
+      return Terms.now();
+    }
+    Optional<When> now = Optional.of(new At(casework.now()));
+    return new Terms(Basis.REPORT, now, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  @Override
+  public void read(String id) {
+    assertTrue(casework.cases().view(WHO, id).orElseThrow().history().size() > ENTRIES);
+  }
+
+  @Override
+  public void overdue() {
+    DueFilter late = DueFilter.overdueAt(Instant.now().plus(Duration.ofDays(365)));
+    assertEquals(
+        PAGE,
+        store
+            .inTransaction(tx -> tx.dueDates().list(WHO.partnership(), StoreGround.team(), late, 1))
+            .size());
+  }
+
+  @Override
+  public void aMinuteLater() {
+    minutes.incrementAndGet();
+  }
+}
