@@ -22,6 +22,7 @@ info:
     * A parameter behind a question mark that is not known there is passed over. The answer names it in the header
       `Candour-Unknown-Parameters`, with the one that was perhaps meant: `pge (page?), colour`. A field that is not known
       in a body is refused.
+    * With `Accept-Encoding: gzip` a case, its journal and the list of cases come compressed. The ETag is the same.
     * Nothing is ever half applied.
 servers:
   - url: /api
@@ -1576,14 +1577,55 @@ paths:
             As known at this instant, or at the end of this day. Entries recorded later are not seen.
             It cannot lie in the future.
           schema: { $ref: "#/components/schemas/When" }
+        - $ref: "#/components/parameters/ifNoneMatch"
       responses:
         "200":
           description: The case.
           headers:
             ETag: { $ref: "#/components/headers/ETag" }
+            Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/CaseFile" }
+        "304": { $ref: "#/components/responses/TheSame" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/parts:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getCaseParts
+      tags: [cases]
+      summary: Only some parts of a case
+      description: Each part is as in the whole case, and so is the ETag. It counts as a reading of the case.
+      parameters:
+        - name: only
+          in: query
+          required: true
+          description: >-
+            The parts, with commas between them. `reviews` is each review without its `tests`, `steps` and
+            `next`. Each of those three brings the reviews with it, the last two also `itself`.
+          style: form
+          explode: false
+          schema: { type: array, minItems: 1, items: { $ref: "#/components/schemas/CasePart" } }
+        - name: knownAt
+          in: query
+          description: As for the whole case.
+          schema: { $ref: "#/components/schemas/When" }
+        - $ref: "#/components/parameters/ifNoneMatch"
+      responses:
+        "200":
+          description: Those parts.
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
+            Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseParts" }
+        "304": { $ref: "#/components/responses/TheSame" }
         "400": { $ref: "#/components/responses/BadInput" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -3319,13 +3361,26 @@ components:
       in: header
       description: The ETag of the state that the act rests on. One tag, in quotation marks.
       schema: { type: string, example: '"3f2a"' }
+    ifNoneMatch:
+      name: If-None-Match
+      in: header
+      description: The `Candour-Answer-Tag` of an answer that the program has, as it came. An ETag never matches here.
+      schema: { type: string, example: '"9c41"' }
 
   headers:
+    AnswerTag:
+      description: Changes with anything that this answer says, but the moment of asking. Send it back as If-None-Match.
+      schema: { type: string }
     ETag:
       description: Changes with every entry. Send it back as If-Match.
       schema: { type: string }
 
   responses:
+    TheSame:
+      description: The answer would be the same, but for the moment of asking in `knownAt` and `about`. It counts as a reading.
+      headers:
+        ETag: { $ref: "#/components/headers/ETag" }
+        Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
     DraftNow:
       description: The draft as it now stands.
       headers:
@@ -5618,6 +5673,56 @@ components:
           type: object
           description: "The names of the people the case names, by person id."
           additionalProperties: { type: string }
+    CasePart:
+      type: string
+      enum: [facts, reviews, tests, steps, next, obligations, findings, meetings, papers, names]
+    CaseParts:
+      type: object
+      description: "What was asked for of a `CaseFile`. Why something is not shown is always said."
+      required: [reference, title, tag, knownAt, about, unseen, withheld, toDeclare]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        title: { type: string }
+        tag: { type: string }
+        knownAt: { type: string, format: date-time }
+        about: { type: string, format: date-time }
+        facts: { type: array, items: { $ref: "#/components/schemas/Fact" } }
+        reviews: { type: array, items: { $ref: "#/components/schemas/ReviewParts" } }
+        itself: { $ref: "#/components/schemas/CaseItselfParts" }
+        obligations: { type: array, items: { $ref: "#/components/schemas/Due" } }
+        findings: { type: array, items: { $ref: "#/components/schemas/FindingToSee" } }
+        meetings: { type: array, items: { $ref: "#/components/schemas/MeetingLink" } }
+        unseen: { type: array, items: { $ref: "#/components/schemas/UnseenStep" } }
+        withheld: { type: array, items: { $ref: "#/components/schemas/Reason" } }
+        papers: { type: array, items: { $ref: "#/components/schemas/CasePaper" } }
+        toDeclare: { type: array, items: { $ref: "#/components/schemas/CaseDeclaration" } }
+        names: { type: object, additionalProperties: { type: string } }
+    ReviewParts:
+      type: object
+      description: "What was asked for of a `Review`."
+      required: [review, type, framework, opened, agency, prohibits]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        type: { $ref: "#/components/schemas/ReviewType" }
+        framework: { type: integer }
+        opened: { $ref: "#/components/schemas/When" }
+        agency: { type: string }
+        tests: { type: array, items: { $ref: "#/components/schemas/Test" } }
+        steps: { type: array, items: { $ref: "#/components/schemas/Step" } }
+        next: { type: array, items: { $ref: "#/components/schemas/Offer" } }
+        closed: { $ref: "#/components/schemas/Closed" }
+        prohibits: { type: array, items: { $ref: "#/components/schemas/Reason" } }
+    CaseItselfParts:
+      type: object
+      description: "What was asked for of a `CaseItself`."
+      required: [framework]
+      additionalProperties: false
+      properties:
+        framework: { type: integer }
+        steps: { type: array, items: { $ref: "#/components/schemas/Step" } }
+        next: { type: array, items: { $ref: "#/components/schemas/Offer" } }
     CaseItself:
       type: object
       description: "The duties of the case itself, owed whatever review follows. Absent where the framework has none."

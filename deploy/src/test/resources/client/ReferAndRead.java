@@ -6,6 +6,7 @@ import org.openapitools.client.api.CasesApi;
 import org.openapitools.client.api.PartnershipsApi;
 import org.openapitools.client.model.CaseEntry;
 import org.openapitools.client.model.CaseFile;
+import org.openapitools.client.model.CasePart;
 import org.openapitools.client.model.DoStep;
 import org.openapitools.client.model.Journal;
 import org.openapitools.client.model.Partnership;
@@ -34,10 +35,14 @@ public class ReferAndRead extends Program {
             .answer("strategy-meeting");
     cases.recordOnCase(where, referred.getReference(), new CaseEntry(agreed), null, null);
 
-    CaseFile now = cases.getCase(where, referred.getReference(), null);
+    CaseFile now = cases.getCase(where, referred.getReference(), null, null);
     seen.put("type", now.getReviews().get(0).getType().getId());
     seen.put("facts", now.getFacts().stream().map(f -> f.getId() + "=" + f.getValue()).toList());
     seen.put("step", state(now, "threshold-agreement"));
+    List<CasePart> only = List.of(CasePart.FACTS, CasePart.NAMES);
+    seen.put(
+        "same facts",
+        cases.getCaseParts(where, now.getReference(), only, null, null).getFacts().equals(now.getFacts()));
     Journal journal = cases.getJournal(where, referred.getReference(), null);
     seen.put("chain holds", journal.getChain().getHolds());
     seen.put(
@@ -67,7 +72,7 @@ public class ReferAndRead extends Program {
 
   private static int unknown(CasesApi cases, String where) {
     try {
-      cases.getCase(where, "MK-1999-0001", null);
+      cases.getCase(where, "MK-1999-0001", null, null);
       return 200;
     } catch (ApiException e) {
       return e.getCode();

@@ -21,6 +21,7 @@ import org.candour.api.cases.ReadingsResource;
 import org.candour.api.cases.ReferralFormsResource;
 import org.candour.api.cases.WorkResource;
 import org.candour.api.edge.DescriptionDate;
+import org.candour.api.edge.Gzip;
 import org.candour.api.edge.NoForms;
 import org.candour.api.edge.NotStored;
 import org.candour.api.edge.SignedInOnly;
@@ -144,6 +145,7 @@ public class ApiApplication extends Application {
         TooOftenAnswer.class,
         AskedFor.class,
         SizeLimit.class,
+        Gzip.class,
         NotStored.class);
   }
 

@@ -23,6 +23,7 @@ import org.candour.api.cases.AccessResource;
 import org.candour.api.cases.AskBody;
 import org.candour.api.cases.CaseBody;
 import org.candour.api.cases.CaseForms;
+import org.candour.api.cases.CaseParts;
 import org.candour.api.cases.CaseRows;
 import org.candour.api.cases.FactBody;
 import org.candour.api.cases.JournalResource;
@@ -170,6 +171,9 @@ class SchemaTest {
           Map.entry("Cases", CaseRows.class),
           Map.entry("CaseRow", CaseRows.Row.class),
           Map.entry("CaseFile", CaseBody.class),
+          Map.entry("CaseParts", CaseParts.class),
+          Map.entry("ReviewParts", CaseParts.OfReview.class),
+          Map.entry("CaseItselfParts", CaseParts.OfItself.class),
           Map.entry("Fact", FactBody.class),
           Map.entry("Review", ReviewBody.class),
           Map.entry("ReviewType", ReviewBody.TypeBody.class),
@@ -340,6 +344,7 @@ class SchemaTest {
     assertCodes("/Closure/properties/state", codes(Closure.State.class));
     assertCodes("/MovedDate/properties/change", codes(MovedDate.Change.class));
     assertCodes("/Rule/properties/level", codes(Enforcement.class));
+    assertCodes("/CasePart", codes(CaseParts.Part.class));
     assertCodes("/ChangeKind", codes(ChangeKind.class));
   }
 

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.json.JsonBody;
+import org.candour.api.edge.AnswerTag;
 import org.candour.api.problem.ReasonBody;
 import org.candour.api.problem.RuleBody;
 import org.candour.api.view.DueBody;
@@ -47,7 +47,7 @@ public record CaseBody(
     List<CasePaper> papers,
     List<DeclarationBody> toDeclare,
     Map<String, String> names)
-    implements JsonBody {
+    implements AnswerTag.Timed {
 
   /**
    * The duties of the case itself.

@@ -18,7 +18,9 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.candour.api.edge.AnswerTag;
 import org.candour.api.edge.ApiCallers;
+import org.candour.api.edge.Compressed;
 import org.candour.api.edge.Params;
 import org.candour.api.edge.Settled;
 import org.candour.api.edge.TermsOf;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** The cases of a partnership. */
 @Path("partnerships/{partnership}/cases")
 @Produces(MediaType.APPLICATION_JSON)
+@Compressed
 @RequestScoped
 public class CasesResource {
   private static final Settled<CaseView> SETTLED = new Settled<>(CaseBody::of, CaseView::tag);
@@ -91,13 +94,35 @@ public class CasesResource {
   public Response one(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
-      @QueryParam("knownAt") @Nullable String knownAt) {
+      @QueryParam("knownAt") @Nullable String knownAt,
+      @Context HttpHeaders headers) {
+    CaseView view = read(partnership, reference, knownAt);
+    return AnswerTag.answer(CaseBody.of(view), knownAt, headers).tag(view.tag()).build();
+  }
+
+  /** The same with only the parts that are named. */
+  @GET
+  @Path("{reference}/parts")
+  public Response parts(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @QueryParam("only") @Nullable String only,
+      @QueryParam("knownAt") @Nullable String knownAt,
+      @Context HttpHeaders headers) {
+    CaseParts.Only asked = CaseParts.Only.of(only);
+    CaseView view = read(partnership, reference, knownAt);
+    return AnswerTag.answer(asked.from(CaseBody.of(view)), knownAt, headers)
+        .tag(view.tag())
+        .build();
+  }
+
+  /** It is judged and recorded as a reading, however little of it is sent. */
+  private CaseView read(String partnership, String reference, @Nullable String knownAt) {
     Who who = callers.in(partnership);
     Optional<Instant> at = Params.past("knownAt", knownAt, clock.instant());
     return at.flatMap(instant -> casework.cases().view(who, reference, instant))
         .or(() -> at.isPresent() ? Optional.empty() : casework.cases().view(who, reference))
         .filter(view -> !view.reference().isBlank()) // it was not there yet
-        .map(view -> SETTLED.ok(view).build())
         .orElseThrow(Stopped::notFound);
   }
 

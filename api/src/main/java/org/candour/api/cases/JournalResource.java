@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.api.edge.ApiCallers;
+import org.candour.api.edge.Compressed;
 import org.candour.api.edge.Params;
 import org.candour.api.json.JsonBody;
 import org.candour.api.problem.Stopped;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("partnerships/{partnership}/cases/{reference}/journal")
 @Produces(MediaType.APPLICATION_JSON)
+@Compressed
 @RequestScoped
 public class JournalResource {
   @Inject ApiCallers callers;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +43,8 @@ class ApiIT {
   private static final String MK = "/partnerships/mk-together";
   private static final String DUDLEY = "/partnerships/dudley";
   private static final String KEY = "candour.demonstration.signing-key";
+  private static final String ANSWER_TAG = "Candour-Answer-Tag";
+  private static final String[] GZIP = {"Accept-Encoding", "gzip"};
 
   @ArquillianResource private URI application;
 
@@ -782,6 +785,106 @@ class ApiIT {
     team.post(at, correct, "If-Match", changed.header("ETag")).must(200);
     team.post(at, correct, "If-Match", "W/\"weak\"").must(400);
     assertEquals(before + 2, entries(reference));
+  }
+
+  @Test
+  void a_case_is_compressed_for_whoever_takes_that_and_keeps_its_tag() {
+    String at = MK + "/cases/" + refer();
+    String now = at + "?" + asNow();
+    Client.Answer plain = team.get(now, "CaseFile");
+    Client.Answer small = team.getWith(now, GZIP).must(200);
+    assertEquals("", plain.header("Content-Encoding"));
+    assertEquals("gzip", small.header("Content-Encoding"));
+    assertEquals(plain.body(), small.body());
+    for (Client.Answer either : List.of(plain, small)) {
+      assertEquals("Accept-Encoding", either.header("Vary"));
+      assertEquals("no-store", either.header("Cache-Control"));
+      assertEquals('"' + either.body().path("tag").asText() + '"', either.header("ETag"));
+    }
+    String correct = "{'do': 'correct', 'place': 2, 'field': 'seriously-harmed', 'value': false}";
+    String[] seen = {"If-Match", small.header("ETag"), GZIP[0], GZIP[1]};
+    assertEquals(
+        "gzip", team.post(at + "/entries", correct, seen).must(200).header("Content-Encoding"));
+    assertEquals(
+        "", team.post(at + "/entries", correct, seen).must(412).header("Content-Encoding"));
+    assertEquals("gzip", team.getWith(at + "/journal", GZIP).must(200).header("Content-Encoding"));
+  }
+
+  @Test
+  void an_answer_with_a_secret_is_not_compressed() {
+    String told = "{'address': 'https://secret.example.org/told'}";
+    Client.Answer made = dudley.post(DUDLEY + "/callbacks", told, GZIP).must(201);
+    String callback = made.body().at("/made/callback").asText();
+    dudley.post(DUDLEY + "/callbacks/" + callback + "/end", "").must(200);
+    assertTrue(made.body().at("/made/secret").asText().startsWith("whsec_"));
+    assertEquals("", made.header("Content-Encoding"));
+  }
+
+  @Test
+  void of_a_case_only_the_parts_come_that_are_asked_for() {
+    String at = MK + "/cases/" + refer();
+    String now = asNow();
+    String only = at + "/parts?" + now + "&only=";
+    Client.Answer whole = team.get(at + "?" + now, "CaseFile");
+    Client.Answer some = team.get(only + "facts,obligations", "CaseParts");
+    assertEquals(whole.header("ETag"), some.header("ETag"));
+    assertEquals(
+        whole
+            .body()
+            .<ObjectNode>deepCopy()
+            .without(List.of("reviews", "itself", "findings", "meetings", "papers", "names")),
+        some.body());
+    JsonNode steps = team.get(only + "steps", "CaseParts").body();
+    assertEquals(whole.body().at("/reviews/0/steps"), steps.at("/reviews/0/steps"));
+    assertEquals(whole.body().at("/itself/steps"), steps.at("/itself/steps"));
+    assertFalse(steps.at("/reviews/0").has("next") || steps.has("facts"));
+    String all = "facts,tests,steps,next,obligations,findings,meetings,papers,names";
+    assertEquals(whole.body(), team.get(only + all, "CaseParts").body());
+    for (String wrong : List.of("", "?only=", "?only=fact", "?only=facts,")) {
+      assertTrue(team.get(at + "/parts" + wrong).must(400).reasons().contains("facts, reviews"));
+    }
+    as("priya-nair").get(at + "/parts?only=facts").must(404);
+    dudley.get(at + "/parts?only=facts").must(404);
+  }
+
+  @Test
+  void whoever_has_the_answer_is_told_so_and_has_read_the_case() {
+    String at = MK + "/cases/" + refer();
+    String whole = at + "?" + asNow();
+    Client.Answer first = team.get(whole, "CaseFile");
+    String[] held = {"If-None-Match", first.header(ANSWER_TAG), GZIP[0], GZIP[1]};
+    Client.Answer same = team.getWith(whole, held).must(304);
+    for (String header : List.of("ETag", ANSWER_TAG, "Vary", "Cache-Control")) {
+      assertEquals(first.header(header), same.header(header), header);
+    }
+    as("susan-bright").getWith(whole, held).must(304);
+    assertTrue(team.get(at + "/readings").body().findValuesAsText("name").contains("Susan Bright"));
+    as("priya-nair").getWith(whole, held).must(404);
+    team.getWith(whole, "If-None-Match", first.header("ETag")).must(200);
+    team.getWith(whole, held[0], held[1], "Candour-Description", "2026-12-23").must(200);
+    team.getWith(at + "?" + asNow(), held).must(200);
+    String facts = at + "/parts?only=facts";
+    String tag = team.getWith(facts, held).must(200).header(ANSWER_TAG);
+    team.getWith(facts, "If-None-Match", "\"other\", " + tag).must(304);
+    team.post(at + "/entries", "{'do': 'record-facts', 'facts': {'improvements': true}}").must(200);
+    team.getWith(facts, "If-None-Match", tag).must(200);
+  }
+
+  @Test
+  void the_answer_comes_again_where_it_changed_without_an_entry_in_the_case() {
+    String at = MK + "/cases/" + refer();
+    Client.Answer before = team.get(at, "CaseFile");
+    String named = "{'do': 'name-person', 'person': 'grace-adeyemi', 'name': '%s'}";
+    team.post(MK + "/people/entries", named.formatted("Grace Other")).must(200);
+    Client.Answer after = team.getWith(at, "If-None-Match", before.header(ANSWER_TAG));
+    team.post(MK + "/people/entries", named.formatted("Grace Adeyemi")).must(200);
+    assertEquals("Grace Other", after.must(200).body().at("/names/grace-adeyemi").asText());
+    assertEquals(before.header("ETag"), after.header("ETag"));
+  }
+
+  /** At one moment, since a reason why something may not be done yet can name the minute. */
+  private static String asNow() {
+    return "knownAt=" + Instant.now();
   }
 
   @Test

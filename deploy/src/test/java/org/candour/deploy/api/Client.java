@@ -4,15 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 
 /** A program that uses the interface with one token, and holds every answer to its schema. */
 public final class Client {
@@ -64,6 +69,11 @@ public final class Client {
     return send(request(path).GET());
   }
 
+  /** With pairs of header name and value. */
+  public Answer getWith(String path, String... headers) {
+    return send(request(path).headers(headers).GET());
+  }
+
   /** A post; a pair of header name and value may follow, and quotation marks may be single. */
   public Answer post(String path, String json, String... headers) {
     HttpRequest.Builder request =
@@ -93,8 +103,7 @@ public final class Client {
 
   public Answer send(HttpRequest.Builder request) {
     try {
-      HttpResponse<String> answer =
-          HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> answer = HTTP.send(request.build(), Client::text);
       Answer read = new Answer(answer.statusCode(), answer, body(answer));
       if (read.status() >= 400) {
         assertEquals("application/problem+json", read.header("Content-Type"), answer.body());
@@ -106,6 +115,20 @@ public final class Client {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
+    }
+  }
+
+  private static HttpResponse.BodySubscriber<String> text(HttpResponse.ResponseInfo answer) {
+    return answer.headers().allValues("Content-Encoding").contains("gzip")
+        ? BodySubscribers.mapping(BodySubscribers.ofByteArray(), Client::unzipped)
+        : HttpResponse.BodyHandlers.ofString().apply(answer);
+  }
+
+  private static String unzipped(byte[] sent) {
+    try (InputStream text = new GZIPInputStream(new ByteArrayInputStream(sent))) {
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -76,6 +76,7 @@ class GeneratedClientIT {
     assertTrue(seen.get("facts").toString().contains("seriously-harmed=true"), seen::toString);
     assertTrue(seen.get("facts").toString().contains("born={notKnown=true}"), seen::toString);
     assertEquals("met", seen.get("step"));
+    assertEquals(true, seen.get("same facts"));
     assertEquals(true, seen.get("chain holds"));
     assertEquals("step-done", seen.get("last entry"));
     assertEquals(404, seen.get("unknown case"));

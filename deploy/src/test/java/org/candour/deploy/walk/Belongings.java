@@ -235,6 +235,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("which", "0123456789abcdef"); // no session: nobody is signed out on the way
     all.put("later", "yes");
     all.put("only", "here");
+    all.put("getCaseParts:only", "facts,steps,next,obligations,meetings,papers,names");
     all.put("form", "kept");
     all.put("appoint:kind", "agency");
     all.put("give-access:until", LocalDate.now(LONDON).plusDays(9).toString());

@@ -1,0 +1,62 @@
+package org.candour.api.edge;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
+import jakarta.ws.rs.ext.WriterInterceptor;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Compresses an answer. Its ETag stays as it is, since programs send that back as If-Match. */
+@Provider
+@Compressed
+public class Gzip implements ContainerResponseFilter, WriterInterceptor {
+  private static final String GZIP = "gzip";
+
+  /** With a weight of 0 it is refused. */
+  private static final Pattern TAKEN =
+      Pattern.compile("(?i)gzip(\\s*;\\s*q=(1|0\\.0*[1-9])[.0-9]*)?");
+
+  /** A problem repeats what was sent, so it goes as it is. */
+  @Override
+  public void filter(ContainerRequestContext request, ContainerResponseContext answer) {
+    answer.getHeaders().add(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
+    if (answer.hasEntity()
+        && answer.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL
+        && taken(request.getHeaderString(HttpHeaders.ACCEPT_ENCODING))) {
+      answer.getHeaders().putSingle(HttpHeaders.CONTENT_ENCODING, GZIP);
+    }
+  }
+
+  static boolean taken(@Nullable String accepted) {
+    return accepted != null
+        && Arrays.stream(accepted.split(",")).map(String::strip).anyMatch(TAKEN.asMatchPredicate());
+  }
+
+  /** Nothing is sent until all is written, so that a fault on the way can still be answered. */
+  @Override
+  public void aroundWriteTo(WriterInterceptorContext answer) throws IOException {
+    if (!GZIP.equals(answer.getHeaders().getFirst(HttpHeaders.CONTENT_ENCODING))) {
+      answer.proceed();
+      return;
+    }
+    OutputStream to = answer.getOutputStream();
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (OutputStream gzip = new GZIPOutputStream(compressed)) {
+      answer.setOutputStream(gzip);
+      answer.proceed();
+    } finally {
+      answer.setOutputStream(to);
+    }
+    compressed.writeTo(to);
+  }
+}
