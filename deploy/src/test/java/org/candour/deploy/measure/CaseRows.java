@@ -7,6 +7,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Every row that one case is, as the service wrote them, table by table, parents first. */
 record CaseRows(List<Copied> tables) {
@@ -20,7 +21,12 @@ record CaseRows(List<Copied> tables) {
           Map.entry("case_party", "case_id"),
           Map.entry("due", "subject"));
 
+  /** From this table on, they are derived from the journal. */
+  private static final int DERIVED = 3;
+
   private static final int CHUNK = 500;
+
+  static final int BLOCK = 1_000;
 
   static CaseRows of(Connection from, String partnership, String id) throws SQLException {
     List<Copied> tables = new ArrayList<>();
@@ -62,13 +68,52 @@ record CaseRows(List<Copied> tables) {
             from.get(i % from.size())
                 .tables
                 .get(table)
-                .add(insert, instead(table, partnership, id(i), reference(i), i / 1_000));
+                .add(insert, instead(table, partnership, id(i), reference(i), i / BLOCK));
           }
           insert.executeBatch();
         }
       }
       to.commit();
     }
+  }
+
+  /**
+   * Copies the first {@link #BLOCK} seeded cases once more, inside the database, with earlier
+   * dates. Their journals are left out: no list reads them.
+   */
+  void multiply(Connection to, String partnership, int copy) throws SQLException {
+    String begins = "02%04d".formatted(copy);
+    // from here, since MariaDB 11.4.5 refuses "insert ... select" for a table with a trigger
+    try (PreparedStatement insert = tables.get(0).insert(to)) {
+      for (int i = 0; i < BLOCK; i++) {
+        tables.get(0).add(insert, instead(0, partnership, begins + id(i).substring(6), "", 0));
+      }
+      insert.executeBatch();
+    }
+    for (int table = DERIVED; table < TABLES.size(); table++) {
+      Copied rows = tables.get(table);
+      String key = TABLES.get(table).getValue();
+      Map<String, String> instead =
+          Map.of(
+              key,
+              "concat('%s', substring(%s, 7))".formatted(begins, key),
+              "reference",
+              "concat(reference, '-%d')".formatted(copy),
+              "due_at",
+              "due_at - interval %d hour".formatted(copy));
+      String values =
+          rows.columns().stream()
+              .map(column -> instead.getOrDefault(column, column))
+              .collect(Collectors.joining(", "));
+      String text =
+          "insert into %1$s (%2$s) select %3$s from %1$s where partnership = ? and %4$s between ? and ?"
+              .formatted(rows.table(), String.join(", ", rows.columns()), values, key);
+      try (PreparedStatement insert = to.prepareStatement(text)) {
+        Copied.fill(insert, List.of(partnership, id(0), id(BLOCK - 1)));
+        insert.executeUpdate();
+      }
+    }
+    to.commit();
   }
 
   static String id(int number) {

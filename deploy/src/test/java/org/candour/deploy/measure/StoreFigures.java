@@ -1,5 +1,7 @@
 package org.candour.deploy.measure;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,17 +14,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.candour.casework.ListService;
+import org.candour.casework.command.Who;
 import org.candour.casework.request.Lists;
 import org.candour.casework.store.DueFilter;
 import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * What the service does with a case, engine and all, beside plain JDBC that reads and writes the
- * same rows; and the overdue page at a thousand and at twenty thousand open cases. {@code
- * deploy/measure store} runs it.
+ * same rows; the overdue page at 1,000 and at 20,000 open cases, and the work list at 150,000.
+ * {@code deploy/measure store} runs it.
  */
 @DisplayName("Figures of the store")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
@@ -31,6 +37,10 @@ class StoreFigures {
   private static final int RUNS = 3;
 
   private static final Lists.Wanted EVERYBODYS = new Lists.Wanted(false, Lists.Wanted.Due.ALL);
+  private static final Lists.Wanted OWN = new Lists.Wanted(true, Lists.Wanted.Due.ALL);
+
+  /** Of an agency: only some cases open for him. */
+  private static final PersonId CONTACT = new PersonId("tom-ferris");
 
   private static final Duration YEAR = Duration.ofDays(365);
 
@@ -53,6 +63,7 @@ class StoreFigures {
       Recording.theSameAgain(ground.store()).print("opened again within the minute");
       compare(pairs(ground), raws, connection);
       pages(ground, raws.get(0));
+      workLists(ground);
       for (Raw raw : raws) {
         raw.close();
       }
@@ -115,21 +126,43 @@ class StoreFigures {
     print("%-26s %14s %14s %7s", "milliseconds", "1,000 cases", "20,000 cases", "times");
     for (int threads : new int[] {1, 4}) {
       page("overdue page, " + threads + " threads", threads, in -> overdue(ground, in));
-      page(
-          "work list, " + threads + " threads",
-          threads,
-          in -> ground.casework().lists().work(StoreGround.who(in), EVERYBODYS, 1));
     }
     page("overdue page, plain JDBC", 1, in -> raw.overduePage(in, inAYear()));
   }
 
+  private static void workLists(StoreGround ground) throws Exception {
+    ground.seedLists();
+    ListService lists = ground.casework().lists();
+    print("%-26s %14s %14s %7s", "milliseconds", "1,000 cases", "150,000 cases", "times");
+    work("work list, 1 thread", 1, in -> lists.work(StoreGround.who(in), EVERYBODYS, 1));
+    work("  4 threads", 4, in -> lists.work(StoreGround.who(in), EVERYBODYS, 1));
+    work("  one's own", 1, in -> lists.work(StoreGround.who(in), OWN, 1));
+    work(
+        "  of an agency",
+        1,
+        in -> lists.work(new Who(new PartnershipId(in), CONTACT), EVERYBODYS, 1));
+    work("  whole totals (programs)", 1, in -> lists.work(StoreGround.who(in), false, 1));
+  }
+
+  private static void work(String what, int threads, Function<String, Lists.Work> list)
+      throws Exception {
+    Consumer<String> page = in -> assertEquals(PAGE, list.apply(in).due().rows().size(), what);
+    millis(threads, () -> page.accept(StoreGround.SHORT_LIST));
+    page(what, threads, StoreGround.SHORT_LIST, StoreGround.LONG_LIST, page);
+  }
+
   private static void page(String what, int threads, Consumer<String> page) throws Exception {
+    page(what, threads, StoreGround.SMALL, StoreGround.LARGE, page);
+  }
+
+  private static void page(String what, int threads, String few, String many, Consumer<String> page)
+      throws Exception {
     double[] small = new double[RUNS];
     double[] large = new double[RUNS];
     double[] times = new double[RUNS];
     for (int run = 0; run < RUNS; run++) {
-      small[run] = millis(threads, () -> page.accept(StoreGround.SMALL));
-      large[run] = millis(threads, () -> page.accept(StoreGround.LARGE));
+      small[run] = millis(threads, () -> page.accept(few));
+      large[run] = millis(threads, () -> page.accept(many));
       times[run] = large[run] / small[run];
     }
     print(

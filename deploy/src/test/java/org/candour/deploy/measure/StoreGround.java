@@ -41,8 +41,11 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     implements AutoCloseable {
   static final String SMALL = "small";
   static final String LARGE = "large";
+  static final String SHORT_LIST = "short-list";
+  static final String LONG_LIST = "long-list";
   static final int FEW = 1_000;
   static final int MANY = 20_000;
+  static final int MOST = 150_000;
   static final String MODEL = "mk-together";
   private static final PersonId PERSON = new PersonId("grace-adeyemi");
 
@@ -78,19 +81,21 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
 
   private void copyPartnerships() throws SQLException {
     try (Connection connection = connect()) {
-      for (String copy : List.of(SMALL, LARGE)) {
-        for (String table :
-            List.of("partnership", "framework", "calendar", "person", "appointment")) {
-          Copied.of(connection, table, "true", MODEL)
-              .write(connection, (column, v) -> column.equals("partnership") ? copy : v);
-        }
-        copyJournal(connection, copy);
-      }
+      copyPartnership(connection, SMALL);
+      copyPartnership(connection, LARGE);
       for (String id : openCases(connection)) {
         cases.add(CaseRows.of(connection, MODEL, id));
       }
       connection.commit();
     }
+  }
+
+  private static void copyPartnership(Connection connection, String copy) throws SQLException {
+    for (String table : List.of("partnership", "framework", "calendar", "person", "appointment")) {
+      Copied.of(connection, table, "true", MODEL)
+          .write(connection, (column, v) -> column.equals("partnership") ? copy : v);
+    }
+    copyJournal(connection, copy);
   }
 
   /** The partnership's own journal, by which somebody may close its days. */
@@ -125,6 +130,19 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     try (Connection connection = connect()) {
       CaseRows.seed(connection, cases, SMALL, FEW);
       CaseRows.seed(connection, cases, LARGE, MANY);
+    }
+  }
+
+  /** Two more partnerships, for lists only: nothing is opened in them meanwhile. */
+  void seedLists() throws SQLException {
+    try (Connection connection = connect()) {
+      for (String copy : List.of(SHORT_LIST, LONG_LIST)) {
+        copyPartnership(connection, copy);
+        CaseRows.seed(connection, cases, copy, CaseRows.BLOCK);
+      }
+      for (int copy = 1; copy < MOST / CaseRows.BLOCK; copy++) {
+        cases.get(0).multiply(connection, LONG_LIST, copy);
+      }
     }
   }
 
