@@ -41,9 +41,12 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     implements AutoCloseable {
   static final String SMALL = "small";
   static final String LARGE = "large";
+  static final String SHORT_LIST = "short-list";
+  static final String LONG_LIST = "long-list";
   static final int FEW = 1_000;
   static final int MANY = 20_000;
-  private static final String MODEL = "mk-together";
+  static final int MOST = 150_000;
+  static final String MODEL = "mk-together";
   private static final PersonId PERSON = new PersonId("grace-adeyemi");
 
   /** Whose lists are measured: somebody of the business unit, for whom every case opens. */
@@ -78,19 +81,21 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
 
   private void copyPartnerships() throws SQLException {
     try (Connection connection = connect()) {
-      for (String copy : List.of(SMALL, LARGE)) {
-        for (String table :
-            List.of("partnership", "framework", "calendar", "person", "appointment")) {
-          Copied.of(connection, table, "true", MODEL)
-              .write(connection, (column, v) -> column.equals("partnership") ? copy : v);
-        }
-        copyJournal(connection, copy);
-      }
+      copyPartnership(connection, SMALL);
+      copyPartnership(connection, LARGE);
       for (String id : openCases(connection)) {
         cases.add(CaseRows.of(connection, MODEL, id));
       }
       connection.commit();
     }
+  }
+
+  private static void copyPartnership(Connection connection, String copy) throws SQLException {
+    for (String table : List.of("partnership", "framework", "calendar", "person", "appointment")) {
+      Copied.of(connection, table, "true", MODEL)
+          .write(connection, (column, v) -> column.equals("partnership") ? copy : v);
+    }
+    copyJournal(connection, copy);
   }
 
   /** The partnership's own journal, by which somebody may close its days. */
@@ -128,6 +133,19 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     }
   }
 
+  /** Two more partnerships, for lists only: nothing is opened in them meanwhile. */
+  void seedLists() throws SQLException {
+    try (Connection connection = connect()) {
+      for (String copy : List.of(SHORT_LIST, LONG_LIST)) {
+        copyPartnership(connection, copy);
+        CaseRows.seed(connection, cases, copy, CaseRows.BLOCK);
+      }
+      for (int copy = 1; copy < MOST / CaseRows.BLOCK; copy++) {
+        cases.get(0).multiply(connection, LONG_LIST, copy);
+      }
+    }
+  }
+
   static Who who(String partnership) {
     return new Who(new PartnershipId(partnership), PERSON);
   }
@@ -149,14 +167,14 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     return done(casework.cases().on(who(SMALL), CaseRows.reference(number), FACTS, Terms.now()));
   }
 
-  private static CaseView done(Outcome<CaseView> outcome) {
+  static CaseView done(Outcome<CaseView> outcome) {
     if (outcome instanceof Outcome.Done<CaseView> done) {
       return done.now();
     }
     throw new IllegalStateException(outcome.toString());
   }
 
-  private static final Command.Refer REFERRAL =
+  static final Command.Refer REFERRAL =
       new Command.Refer(
           "child-rapid-review",
           "mkcc",
