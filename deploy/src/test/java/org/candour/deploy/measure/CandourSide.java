@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.candour.casework.Casework;
+import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
@@ -98,7 +99,14 @@ final class CandourSide implements Side {
 
   @Override
   public void read(String id) {
-    assertTrue(casework.cases().view(WHO, id).orElseThrow().history().size() > ENTRIES);
+    CaseView view = casework.cases().view(WHO, id).orElseThrow();
+    assertTrue(view.history().size() > ENTRIES);
+    // these are worked out only for whoever reads them
+    assertTrue(
+        view.assessment().all().stream()
+                .mapToInt(its -> its.offers().size() + its.tests().size())
+                .sum()
+            > 0);
   }
 
   @Override

@@ -21,6 +21,7 @@ import org.candour.engine.progress.ReviewRecord;
 import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepReader;
 import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.WhenRead;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.Prohibitions;
 import org.candour.framework.Framework;
@@ -82,6 +83,11 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
 
   private ReviewStanding offering(
       CaseRecord record, ReviewStanding review, Set<Long> again, Blocks blocks) {
+    return review.offering(new WhenRead<>(() -> offers(record, review, again, blocks)));
+  }
+
+  private List<Offer> offers(
+      CaseRecord record, ReviewStanding review, Set<Long> again, Blocks blocks) {
     return caseFile
         .frameworks()
         .version(review.version())
@@ -91,8 +97,7 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 review.steps().stream()
                     .flatMap(s -> o.of(s).stream().map(one -> blocked(review, s, one, blocks)))
                     .toList())
-        .map(review::offering)
-        .orElse(review);
+        .orElse(List.of());
   }
 
   /** The offer with what keeps it from coming to some of its options. */

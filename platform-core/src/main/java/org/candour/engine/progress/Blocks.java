@@ -51,6 +51,10 @@ public final class Blocks {
     return block.unless().map(c -> c.judge(facts).answer() == Answer.YES).orElse(false);
   }
 
+  boolean none() {
+    return bars.isEmpty();
+  }
+
   /** Why a step of a review may not be taken, or not come to this. */
   List<Reason> against(String review, StepStanding step, Optional<String> outcome) {
     return bars.stream()

@@ -36,9 +36,9 @@ public record ReviewStanding(
     Optional<Closed> ended,
     List<Reason> prohibited) {
   public ReviewStanding {
-    tests = List.copyOf(tests);
+    tests = WhenRead.orCopy(tests);
     steps = List.copyOf(steps);
-    offers = List.copyOf(offers);
+    offers = WhenRead.orCopy(offers);
     prohibited = List.copyOf(prohibited);
   }
 
@@ -70,6 +70,9 @@ public record ReviewStanding(
 
   /** The same with what the disagreements of the case keep from being done in it. */
   public ReviewStanding blockedBy(Blocks blocks) {
+    if (blocks.none()) {
+      return this;
+    }
     List<StepStanding> held =
         steps.stream()
             .map(s -> s.isDone() ? s : s.waitingFor(blocks.against(review, s, Optional.empty())))
@@ -146,6 +149,8 @@ public record ReviewStanding(
   public record TestReport(CriteriaTest test, Finding finding) {}
 
   public static List<TestReport> tests(ReviewType type, Facts facts) {
-    return type.tests().stream().map(t -> new TestReport(t, t.criterion().judge(facts))).toList();
+    return new WhenRead<>(
+        () ->
+            type.tests().stream().map(t -> new TestReport(t, t.criterion().judge(facts))).toList());
   }
 }
