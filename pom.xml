@@ -73,6 +73,7 @@
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <poi.version>5.5.1</poi.version>
+    <verapdf.version>1.30.2</verapdf.version>
     <byte-buddy.version>1.17.8</byte-buddy.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.1</arquillian-payara.version>
@@ -319,6 +320,20 @@
         <artifactId>poi-ooxml</artifactId>
         <version>${poi.version}</version>
         <scope>test</scope>
+      </dependency>
+      <!-- checks the PDFs that the service writes -->
+      <dependency>
+        <groupId>org.verapdf</groupId>
+        <artifactId>validation-model-jakarta</artifactId>
+        <version>${verapdf.version}</version>
+        <scope>test</scope>
+        <exclusions>
+          <!-- only its reports need it, and it would take the place of Java's own XML in all tests -->
+          <exclusion>
+            <groupId>net.sf.saxon</groupId>
+            <artifactId>Saxon-HE</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.maven</groupId>

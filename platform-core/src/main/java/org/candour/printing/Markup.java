@@ -25,6 +25,9 @@ record Markup(
     Map<Integer, List<AttachedSheet>> sheets,
     Map<Integer, Unfit> unfit,
     Map<Integer, Integer> blank) {
+  /** Nobody sees it. It comes with pasted text, and an accessible PDF must not have it. */
+  private static final int ORDER_MARK = 0xfeff;
+
   private static final String STYLES =
       """
       @page { size: A4; margin: 22mm 18mm 20mm 18mm;
@@ -35,9 +38,9 @@ record Markup(
       html, body { font-family: Booklet; font-size: 10.5pt; line-height: 1.4; margin: 0 }
       h1 { font-size: 22pt; margin: 30mm 0 8mm 0; line-height: 1.2 }
       h1.paper { font-size: 18pt; margin: 0 0 5mm 0 }
-      h1 ~ h2 { margin-top: 8mm; page-break-after: avoid }
+      h2.heading { margin-top: 8mm; page-break-after: avoid }
       h2 { font-size: 15pt; margin: 0 0 2mm 0; line-height: 1.2 }
-      h3 { font-size: 11pt; margin: 5mm 0 1mm 0; page-break-after: avoid }
+      .question { font-size: 11pt; margin: 5mm 0 1mm 0; line-height: 1.4; page-break-after: avoid }
       p { margin: 0 0 2mm 0; white-space: pre-wrap; word-wrap: break-word }
       ul { margin: 0 0 2mm 0; padding: 0 0 0 5mm }
       li { white-space: pre-wrap; word-wrap: break-word }
@@ -51,8 +54,8 @@ record Markup(
       th, td { text-align: left; vertical-align: top; padding: 1.2mm 2mm 1.2mm 0;
         border-bottom: 0.5pt solid #999; word-wrap: break-word; white-space: pre-wrap }
       tr { page-break-inside: avoid }
-      .entries td { font-size: 9pt }
-      .entries td:first-child { width: 24mm }
+      .entries { table-layout: fixed }
+      .entries th, .entries td { font-size: 9pt; box-sizing: border-box }
       .number { text-align: right; width: 14mm; padding-right: 0 }
       .number a::after { content: target-counter(attr(href), page) }
       """;
@@ -66,7 +69,7 @@ record Markup(
       out.append("<p><strong>Some names or words here are in letters that cannot be printed.");
       out.append(" Read it on its page.</strong></p>");
     }
-    passages(out, "p", paper.says());
+    passages(out, "p", "h2", paper.says());
     return out.append("</body></html>").toString();
   }
 
@@ -123,7 +126,7 @@ record Markup(
 
   private void cover(StringBuilder out) {
     out.append("<h1>").append(plain(booklet.title())).append("</h1>");
-    passages(out, "c", booklet.cover());
+    passages(out, "c", "h2", booklet.cover());
   }
 
   private void contents(StringBuilder out) {
@@ -169,7 +172,7 @@ record Markup(
         out.append("<p><strong>Some names or words here are in letters that cannot be printed.");
         out.append(" Read this part on its page.</strong></p>");
       }
-      passages(out, "p" + number, its.passages());
+      passages(out, "p" + number, "h3", its.passages());
     } else if (part.body() instanceof Body.Missing its) {
       out.append("<p>").append(plain(its.why())).append("</p>");
     }
@@ -197,21 +200,24 @@ record Markup(
     }
   }
 
-  private static void passages(StringBuilder out, String id, List<Passage> passages) {
+  /** A question is one level below the heading before it: a screen reader misses none between. */
+  private static void passages(StringBuilder out, String id, String level, List<Passage> passages) {
     int mark = 0;
+    String question = level;
     for (Passage passage : passages) {
       if (passage instanceof Passage.Words its) {
         out.append("<p id=\"").append(id).append('m').append(mark).append("\">");
         out.append(plain(its.text())).append("</p>");
       } else if (passage instanceof Passage.Answer its) {
-        out.append("<h3 id=\"").append(id).append('m').append(mark).append("\">");
-        out.append(plain(its.question())).append("</h3><p>").append(plain(its.text()));
-        out.append("</p>");
+        out.append('<').append(question).append(" class=\"question\" id=\"").append(id);
+        out.append('m').append(mark).append("\">").append(plain(its.question()));
+        out.append("</").append(question).append("><p>").append(plain(its.text())).append("</p>");
       } else if (passage instanceof Passage.Table its) {
         table(out, id, mark, its);
       } else if (passage instanceof Passage.Heading its) {
-        out.append("<h2 id=\"").append(id).append('m').append(mark).append("\">");
+        out.append("<h2 class=\"heading\" id=\"").append(id).append('m').append(mark).append("\">");
         out.append(plain(its.text())).append("</h2>");
+        question = "h3";
       } else if (passage instanceof Passage.Points its) {
         out.append("<ul id=\"").append(id).append('m').append(mark).append("\">");
         its.texts().forEach(text -> out.append("<li>").append(plain(text)).append("</li>"));
@@ -222,8 +228,16 @@ record Markup(
   }
 
   private static void table(StringBuilder out, String id, int first, Passage.Table table) {
+    if (table.rows().isEmpty()) { // a table of nothing but headings is none for a screen reader
+      out.append("<p>There are no entries.</p>");
+      return;
+    }
     out.append("<table class=\"entries\"><thead><tr>");
-    table.heads().forEach(head -> out.append("<th>").append(plain(head)).append("</th>"));
+    List<Integer> widths = ColumnWidths.of(table);
+    for (int i = 0; i < widths.size(); i++) {
+      out.append("<th style=\"width: ").append(widths.get(i)).append("%\">");
+      out.append(plain(table.heads().get(i))).append("</th>");
+    }
     out.append("</tr></thead><tbody>");
     int mark = first;
     for (List<String> row : table.rows()) {
@@ -264,6 +278,7 @@ record Markup(
                     || (sign >= ' ' && sign < 0xd800)
                     || (sign > 0xdfff && sign < 0xfffe)
                     || sign > 0xffff)
+        .filter(sign -> sign != ORDER_MARK)
         .forEach(
             sign -> {
               switch (sign) {

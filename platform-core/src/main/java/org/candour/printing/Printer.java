@@ -5,6 +5,7 @@ import com.openhtmltopdf.pdfboxout.PdfRendererBuilder;
 import com.openhtmltopdf.util.XRLog;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.apache.pdfbox.cos.COSDictionary;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.common.PDMetadata;
 import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDDocumentOutline;
 import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDOutlineItem;
 import org.candour.printing.Booklet.Body;
@@ -99,9 +101,20 @@ public final class Printer {
         of.getValue().get(i).drawOn(pages, pages.getPage(first - 1 + i));
       }
     }
+    if (!markup.sheets().isEmpty()) {
+      claimsNoStandard(pages);
+    }
     onlyParts(pages);
     pages.save(out);
     return new Printed(pages.getNumberOfPages(), places);
+  }
+
+  /** A screen reader cannot read pages of attached files, so the whole is not PDF/UA. */
+  private static void claimsNoStandard(PDDocument pages) throws IOException {
+    PDMetadata about = pages.getDocumentCatalog().getMetadata();
+    String said = new String(about.toByteArray(), StandardCharsets.UTF_8);
+    about.importXMPMetadata(
+        said.replace("<pdfuaid:part>1</pdfuaid:part>", "").getBytes(StandardCharsets.UTF_8));
   }
 
   /** Prints one paper that the service writes itself: tagged text from its first page on. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.candour.body.AttendanceClass;
@@ -20,6 +22,8 @@ import org.candour.casework.minutes.MinutesView.State;
 import org.candour.casework.store.Ids;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.printing.PdfChecker;
+import org.candour.printing.Printer;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -104,6 +108,15 @@ class MinutesTest {
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
     assertEquals(Optional.empty(), held.seenBy("officer", Optional.empty()), "who has no seat");
+  }
+
+  @Test
+  void are_an_accessible_pdf(TestStore db) throws IOException {
+    Held held = Held.on(db);
+    held.writes("Tea was served.");
+    ByteArrayOutputStream pdf = new ByteArrayOutputStream();
+    new Printer().print(MinutesPaper.of(held.seenBy("manager")), pdf);
+    assertEquals(List.of(), PdfChecker.findings(pdf.toByteArray()));
   }
 
   @Test

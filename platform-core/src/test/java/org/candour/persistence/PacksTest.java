@@ -42,6 +42,7 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.printing.PdfChecker;
 import org.candour.proof.Octets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -304,5 +305,6 @@ class PacksTest {
     assertEquals("Agenda", titles.get(0));
     assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
+    assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
   }
 }

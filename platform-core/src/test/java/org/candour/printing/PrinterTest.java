@@ -162,6 +162,18 @@ class PrinterTest {
   }
 
   @Test
+  void a_long_text_cuts_no_word_of_the_columns_beside_it() throws IOException {
+    List<String> heads = List.of("Day", "Agency", "What happened", "Source");
+    List<String> row =
+        List.of("30 September 2025", "Northamptonshire", "They called. ".repeat(60), "Midwife");
+    String page =
+        print(of(0, written("All", 0, new Passage.Table("", heads, List.of(row))))).page(3);
+    for (String word : List.of("Agency", "Source", "September", "Northamptonshire", "Midwife")) {
+      assertTrue(page.contains(word), page);
+    }
+  }
+
+  @Test
   void a_part_that_is_kept_from_somebody_leaves_all_others_where_they_are() throws IOException {
     String text = "It was told to the school. ".repeat(400);
     Part last = written("Last", 0, ANSWER);

@@ -1,0 +1,44 @@
+package org.candour.printing;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Shares the width of a page among the columns of a table: each gets room for its longest word, and
+ * the rest goes to those with much text. Left to the library, one long text cuts all other words.
+ */
+final class ColumnWidths {
+  /** In letters, as all of these. */
+  private static final int PAGE = 92;
+
+  private static final int BETWEEN = 2;
+  private static final int LONGEST_WORD = 14;
+  private static final int MUCH = 200;
+
+  private ColumnWidths() {}
+
+  /** In hundredths of the page, from the left. */
+  static List<Integer> of(Passage.Table table) {
+    int columns = table.heads().size();
+    int[] least = new int[columns];
+    int[] text = new int[columns];
+    for (List<String> row :
+        Stream.concat(Stream.of(table.heads()), table.rows().stream()).toList()) {
+      for (int i = 0; i < Math.min(columns, row.size()); i++) {
+        least[i] = Math.max(least[i], Math.min(longestWord(row.get(i)), LONGEST_WORD) + BETWEEN);
+        text[i] = Math.max(text[i], Math.min(row.get(i).length() + 1, MUCH));
+      }
+    }
+    int taken = Arrays.stream(least).sum();
+    double each = Math.max(0.0, PAGE - taken) / Arrays.stream(text).sum();
+    return IntStream.range(0, columns)
+        .mapToObj(i -> (int) Math.round(100 * (least[i] + each * text[i]) / Math.max(PAGE, taken)))
+        .toList();
+  }
+
+  private static int longestWord(String text) {
+    return Arrays.stream(text.split("\\s", -1)).mapToInt(String::length).max().orElse(0);
+  }
+}

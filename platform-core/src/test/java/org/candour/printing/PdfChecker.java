@@ -1,0 +1,36 @@
+package org.candour.printing;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import org.verapdf.core.VeraPDFException;
+import org.verapdf.gf.foundry.VeraGreenfieldFoundryProvider;
+import org.verapdf.pdfa.Foundries;
+import org.verapdf.pdfa.PDFAParser;
+import org.verapdf.pdfa.PDFAValidator;
+import org.verapdf.pdfa.VeraPDFFoundry;
+import org.verapdf.pdfa.flavours.PDFAFlavour;
+
+/** What a program can find against PDF/UA-1, the standard for accessible PDFs (veraPDF). */
+public final class PdfChecker {
+  static {
+    VeraGreenfieldFoundryProvider.initialise();
+  }
+
+  private PdfChecker() {}
+
+  /** Each rule that is broken, by its clause and in its words. */
+  public static List<String> findings(byte[] pdf) throws IOException {
+    try (VeraPDFFoundry vera = Foundries.defaultInstance();
+        PDFAParser parser = vera.createParser(new ByteArrayInputStream(pdf), PDFAFlavour.PDFUA_1);
+        PDFAValidator checker = vera.createValidator(PDFAFlavour.PDFUA_1, false)) {
+      return checker.validate(parser).getTestAssertions().stream()
+          .map(its -> its.getRuleId().getClause() + ": " + its.getMessage())
+          .distinct()
+          .sorted()
+          .toList();
+    } catch (VeraPDFException e) {
+      throw new IOException(e);
+    }
+  }
+}
