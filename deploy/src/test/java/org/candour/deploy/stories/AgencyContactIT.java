@@ -40,7 +40,7 @@ class AgencyContactIT extends Story {
     grace.says("The last call was about the dog.");
   }
 
-  private static void followsTheMail(Colleague tom, String aCase) throws Exception {
+  private void followsTheMail(Colleague tom, String aCase) throws Exception {
     Letter asked = mailTo("tom-ferris", Before.reference(aCase), "/return");
     assertFalse(asked.has("Juniper"), asked.text());
     tom.opens(asked.link("/return"));

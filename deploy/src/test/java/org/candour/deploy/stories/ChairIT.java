@@ -107,8 +107,7 @@ class ChairIT extends Story {
     grace.says("The minutes have been sent to be confirmed");
   }
 
-  private static void confirmsTheMinutes(Colleague karen, Visitor grace, String meeting)
-      throws Exception {
+  private void confirmsTheMinutes(Colleague karen, Visitor grace, String meeting) throws Exception {
     Letter waits = mailTo("karen-shaw", path(meeting) + "/minutes");
     karen.opens(waits.link("/minutes"));
     karen.reads("Disagreement settled", "Karen Shaw");

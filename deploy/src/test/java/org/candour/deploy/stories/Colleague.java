@@ -41,6 +41,15 @@ final class Colleague {
         .map(field => field.name.replace(/-(day|month|year|time)$/, ''))).size
       """;
 
+  /** A page that looks again by itself waits with it, or it would go while it is checked. */
+  private static final String HELD =
+      """
+      const fetchNow = window.fetch
+      const wanted = new Promise(go => window.lookAgain = go)
+      window.fetch = (address, how) => address === location.href
+        ? wanted.then(() => fetchNow(address, how)) : fetchNow(address, how)
+      """;
+
   private final Page page;
   private final boolean scripts;
   private final Jobs jobs;
@@ -53,6 +62,7 @@ final class Colleague {
     this.jobs = jobs;
     this.visitor = new Visitor(page, partnership);
     page.onDOMContentLoaded(its -> came++);
+    page.addInitScript(HELD);
   }
 
   /** What they do beside the story: it is neither counted nor looked at. */
@@ -171,13 +181,19 @@ final class Colleague {
     assertTrue(!page.locator("main").innerText().contains(words), page.url());
   }
 
-  /** Looks at the page again until it says so. */
+  /** Looks at the page again until it says so, unless the page does that by itself. */
   void waitsFor(String words) {
     long end = System.currentTimeMillis() + PATIENCE;
     while (!page.locator("main").innerText().contains(words)) {
       assertTrue(System.currentTimeMillis() < end, page.url() + " does not say “" + words + "”");
-      page.waitForTimeout(1000);
-      page.reload();
+      if (scripts && page.locator("[data-look-again]").count() > 0) {
+        int before = came;
+        page.evaluate("window.lookAgain()");
+        page.waitForCondition(() -> came > before);
+      } else {
+        page.waitForTimeout(1000);
+        page.reload();
+      }
     }
     looks();
   }
@@ -202,7 +218,7 @@ final class Colleague {
           0,
           page.evaluate(
               "document.documentElement.scrollWidth - document.documentElement.clientWidth"),
-          page.url());
+          page.url() + " scrolls sideways at " + width);
     }
   }
 

@@ -37,7 +37,7 @@ class PanelMemberIT extends Story {
     saysThatHerVoteIsRight(susan, Before.reference(aCase));
   }
 
-  private static VEvent isInvited(Colleague susan, String meeting) throws Exception {
+  private VEvent isInvited(Colleague susan, String meeting) throws Exception {
     Letter invitation = mailTo("susan-bright", "Invitation: ", path(meeting));
     VEvent event = invitation.calendar().orElseThrow().getEvents().get(0);
     assertEquals(
@@ -99,8 +99,7 @@ class PanelMemberIT extends Story {
     grace.says("It has been recorded");
   }
 
-  private static void comesAfterAll(Colleague susan, String meeting, VEvent invited)
-      throws Exception {
+  private void comesAfterAll(Colleague susan, String meeting, VEvent invited) throws Exception {
     Letter changed = mailTo("susan-bright", "Moved: ", path(meeting));
     VEvent event = changed.calendar().orElseThrow().getEvents().get(0);
     assertEquals(invited.getUid().getValue(), event.getUid().getValue());

@@ -23,7 +23,9 @@ import org.candour.deploy.launch.RunningService;
 final class ServiceWithMail implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
 
-  private static final OfTheProcess<ServiceWithMail> ONE =
+  private static final OfTheProcess<ServiceWithMail> WITH_SCRIPTS =
+      new OfTheProcess<>(ServiceWithMail::start);
+  private static final OfTheProcess<ServiceWithMail> WITHOUT =
       new OfTheProcess<>(ServiceWithMail::start);
   private static final String HERE = "127.0.0.1";
   private static final long PATIENCE = 60_000;
@@ -36,9 +38,9 @@ final class ServiceWithMail implements AutoCloseable {
     this.service = service;
   }
 
-  /** One for all stories of a process. */
-  static ServiceWithMail get() {
-    return ONE.get();
+  /** One for each way through the stories: what happens in one happens only once in a service. */
+  static ServiceWithMail get(boolean scripts) {
+    return (scripts ? WITH_SCRIPTS : WITHOUT).get();
   }
 
   private static ServiceWithMail start() {

@@ -7,11 +7,13 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.deploy.browser.BrowserTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Told once, and gone through in browsers that run no scripts. */
+/** Told once, and gone through twice: in browsers that run no scripts, and in those that do. */
 abstract class Story extends BrowserTest {
   private final Jobs jobs = new Jobs();
+  private boolean scripts;
 
   /** All of it, from sign-in to the end. */
   abstract void story() throws Exception;
@@ -20,6 +22,13 @@ abstract class Story extends BrowserTest {
   void without_scripts() throws Exception {
     story();
     System.out.println(jobs);
+  }
+
+  @Test
+  @Tag("long")
+  void with_scripts_and_without_barriers() throws Exception {
+    scripts = true;
+    story();
   }
 
   /** What is done from now on is counted for this job. */
@@ -36,13 +45,13 @@ abstract class Story extends BrowserTest {
 
   /** Somebody sits down at a browser of their own. */
   Colleague comes(String partnership) {
-    Page page = pageOf(ServiceWithMail.get().address(), false);
-    return new Colleague(page, partnership, false, jobs);
+    Page page = pageOf(ServiceWithMail.get(scripts).address(), scripts);
+    return new Colleague(page, partnership, scripts, jobs);
   }
 
   /** The newest mail to somebody that has all of these words in it. */
-  static Letter mailTo(String person, String... words) throws Exception {
-    return ServiceWithMail.get().to(person, words);
+  Letter mailTo(String person, String... words) throws Exception {
+    return ServiceWithMail.get(scripts).to(person, words);
   }
 
   /** An address without the part that says where the service is. */
