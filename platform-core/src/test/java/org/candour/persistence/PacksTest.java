@@ -187,6 +187,17 @@ class PacksTest {
   }
 
   @Test
+  void has_files_in_the_order_in_which_they_were_attached(TestStore db) throws IOException {
+    Ground ground = Ground.on(db);
+    ground.attaches("Scan 1.pdf");
+    ground.attaches("Scan 2.pdf");
+    ground.makes();
+    assertEquals(
+        ground.part("manager", "Scan 1.pdf").place().first() + 2,
+        ground.part("manager", "Scan 2.pdf").place().first());
+  }
+
+  @Test
   void shows_everybody_what_they_may_read_and_keeps_the_numbers(TestStore db) throws IOException {
     Ground ground = Ground.on(db);
     ground.makes();

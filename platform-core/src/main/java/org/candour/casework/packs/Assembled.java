@@ -3,6 +3,7 @@ package org.candour.casework.packs;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.Ids;
 import org.candour.engine.meetings.MeetingStanding.ItemStanding;
 import org.candour.engine.progress.ReviewStanding;
+import org.candour.journal.Entry;
 import org.candour.printing.Passage;
 import org.candour.proof.Octets;
 import org.candour.time.Civil;
@@ -102,8 +104,15 @@ record Assembled(
       Request request, CaseView view, ReviewStanding review, String heading, Instant made) {
     return view.toDeclare().isEmpty()
         ? new ReviewParts(AsMade.of(view, review, heading, made))
-            .all(Attachments.files(request, view.id(), view.history()))
+            .all(asAttached(request, view.id(), view.history()))
         : List.of();
+  }
+
+  /** The earliest first, so that page 1 of a scan stands before page 2. */
+  private static List<FileView> asAttached(Request request, String subject, List<Entry> journal) {
+    return Attachments.files(request, subject, journal).stream()
+        .sorted(Comparator.comparingLong(FileView::place))
+        .toList();
   }
 
   private static Assembled ofMeeting(
@@ -178,8 +187,7 @@ record Assembled(
         .open(of.body(), of.meeting())
         .map(
             open ->
-                Attachments.files(
-                    request, Ids.ofBody(of.body()), files.entries(of.body(), of.meeting())))
+                asAttached(request, Ids.ofBody(of.body()), files.entries(of.body(), of.meeting())))
         .orElse(List.of())
         .stream()
         .filter(file -> file.state() == FileView.State.OPENS && !file.attached().isAfter(made))
