@@ -26,6 +26,16 @@ public final class RunningService implements AutoCloseable {
   /** The last line that a start says, after the invented people. */
   private static final String STARTED = "  stop it with ";
 
+  /** What makes it start soon. It never becomes as fast as it is with people. */
+  private static final List<String> SOON =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          // verifying every class of the server again is a fifth of each start
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-Xmx768m");
+
   private final Process process;
   private final Path home;
   private final String metrics;
@@ -74,19 +84,20 @@ public final class RunningService implements AutoCloseable {
    * @throws IllegalStateException with all that it said, when it ends without being ready
    */
   public static RunningService start(Path home, int port, Map<String, String> environment) {
-    ProcessBuilder command =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            // verifying every class of the server again is a fifth of each start
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-Xmx768m",
-            "-Dcandour.home=" + home,
-            "-Dcandour.port=" + port,
-            "-jar",
-            Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
+    return start(home, port, environment, SOON);
+  }
+
+  /** The same with these options of Java. */
+  public static RunningService start(
+      Path home, int port, Map<String, String> environment, List<String> options) {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    words.addAll(options);
+    words.add("-Dcandour.home=" + home);
+    words.add("-Dcandour.port=" + port);
+    words.add("-jar");
+    words.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
+    ProcessBuilder command = new ProcessBuilder(words);
     command.environment().putAll(environment);
     try {
       return new RunningService(

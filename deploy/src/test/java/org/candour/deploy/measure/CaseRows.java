@@ -55,7 +55,13 @@ record CaseRows(List<Copied> tables) {
    */
   static void seed(Connection to, List<CaseRows> from, String partnership, int many)
       throws SQLException {
-    for (int first = 0; first < many; first += CHUNK) {
+    seed(to, from, partnership, 0, many);
+  }
+
+  /** The same where so many are there already. */
+  static void seed(Connection to, List<CaseRows> from, String partnership, int there, int many)
+      throws SQLException {
+    for (int first = there; first < many; first += CHUNK) {
       for (int table = 0; table < TABLES.size(); table++) {
         try (PreparedStatement insert = from.get(0).tables.get(table).insert(to)) {
           for (int i = first; i < Math.min(many, first + CHUNK); i++) {

@@ -1,108 +1,109 @@
 package org.candour.deploy.measure;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
-import org.candour.printing.Booklet;
-import org.candour.printing.Booklet.Body;
-import org.candour.printing.Booklet.Part;
-import org.candour.printing.Passage;
-import org.candour.printing.Printer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long the PDF of a pack of some 300 pages takes: answers of agencies, what happened by day,
- * attached files and scans. {@code deploy/measure packs} runs it. The first one is what somebody
- * waits for after a start.
+ * How long somebody waits for a pack of some 300 pages, from the press of the button to the PDF, as
+ * the first one after a start and with a heap of 512 MB: a long chronology, attached files and
+ * scans. {@code deploy/measure packs} runs it.
  */
 @DisplayName("Figures of packs")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class PackFigures {
+  private static final int ENTRIES = 600;
+  private static final int FILES = 20;
   private static final int PAGES_OF_A_FILE = 9;
+  private static final int SCANS = 20;
   private static final int SCAN = 2_000_000;
 
   @Test
-  void printing_300_pages_of_all_kinds() throws IOException {
-    List<Part> parts = new ArrayList<>();
-    String text = "The family asked whether the school had told anybody of it in March. ";
-    for (int i = 0; i < 40; i++) {
-      List<Passage> answers = new ArrayList<>();
-      for (int question = 0; question < 6; question++) {
-        answers.add(new Passage.Answer("What is known? " + question, text.repeat(9)));
+  void the_first_of_300_pages() throws Exception {
+    try (SmallHeap running = SmallHeap.start(Map.of())) {
+      Agency agency = Agency.asked(running.door());
+      answers(agency);
+      AtPages manager = running.manager();
+      attaches(manager, agency.aCase() + "/files");
+      double before = running.mostMemory();
+      double worked = running.processorTime();
+      long begin = System.nanoTime();
+      String pack = manager.send(agency.answer().replaceFirst("/steps/.*", "/packs"), Map.of());
+      String page = whenMade(manager, pack);
+      double seconds = (System.nanoTime() - begin) / 1e9;
+      worked = running.processorTime() - worked;
+      double most = running.mostMemory();
+      byte[] file = manager.file(AtPages.link(page, "[^\"]+/pdf")).readAllBytes();
+      Files.write(Path.of("target", "measured-pack.pdf"), file); // to be looked at
+      try (PDDocument pdf = Loader.loadPDF(file)) {
+        assertTrue(pdf.getNumberOfPages() >= 300, pdf.getNumberOfPages() + " pages");
+        System.out.printf(
+            Locale.UK,
+            "a first pack of %d pages and %d MB: %.1f s, and %.1f s of processor time%n"
+                + "  memory of the service: %.0f MB before, %.0f MB at most%n",
+            pdf.getNumberOfPages(),
+            file.length >> 20,
+            seconds,
+            worked,
+            before,
+            most);
       }
-      parts.add(new Part("", "Agency " + i, "", new Body.Written(answers), 0));
-    }
-    List<List<String>> rows =
-        IntStream.range(0, 400)
-            .mapToObj(i -> List.of(i + " days later", "Police", text + text, "Nothing was done."))
-            .toList();
-    parts.add(
-        new Part(
-            "",
-            "By day",
-            "",
-            new Body.Written(
-                List.of(
-                    new Passage.Table(
-                        "By day", List.of("Day", "Agency", "What happened", "Then"), rows))),
-            0));
-    byte[] file = file();
-    for (int i = 0; i < 18; i++) {
-      parts.add(attached("Notes " + i + ".pdf", "application/pdf", file));
-    }
-    byte[] scan = scan();
-    for (int i = 0; i < 20; i++) {
-      parts.add(attached("Scan " + i + ".jpg", "image/jpeg", scan));
-    }
-    Booklet booklet = new Booklet("A pack", List.of(), "OFFICIAL-SENSITIVE", "Page", 0, parts);
-    for (int round = 0; round < 3; round++) {
-      long begun = System.nanoTime();
-      long[] bytes = {0};
-      int pages =
-          new Printer()
-              .print(
-                  booklet,
-                  new OutputStream() {
-                    @Override
-                    public void write(int one) {
-                      bytes[0]++;
-                    }
-
-                    @Override
-                    public void write(byte[] some, int from, int length) {
-                      bytes[0] += length;
-                    }
-                  },
-                  done -> {})
-              .pages();
-      System.out.printf(
-          Locale.ROOT,
-          "%d pages, %d MB, in %.1f s%n",
-          pages,
-          bytes[0] >> 20,
-          (System.nanoTime() - begun) / 1e9);
     }
   }
 
-  private static Part attached(String name, String type, byte[] file) {
-    return new Part(
-        "Files", name, "", new Body.Attached(type, file.length, out -> out.write(file)), 0);
+  /** Looks again, as the page does by itself. */
+  private static String whenMade(AtPages manager, String pack)
+      throws IOException, InterruptedException {
+    String page = manager.page(pack);
+    while (page.contains("is being made")) {
+      Thread.sleep(500);
+      page = manager.page(pack);
+    }
+    return page;
   }
 
-  private static byte[] file() throws IOException {
+  /** Sends the answer of an agency, with its chronology. */
+  private static void answers(Agency agency) throws IOException, InterruptedException {
+    agency.saves(agency.sends("ours.csv", Agency.csv(ENTRIES)));
+    Map<String, String> form =
+        AtPages.hidden(agency.pages().page(agency.answer()), "value=\"send\"");
+    form.put("do", "send");
+    form.put("answer-what-is-known", "All that we know stands in the chronology.");
+    agency.pages().send(agency.answer(), form);
+    assertTrue(agency.pages().page(agency.answer()).contains("was sent by"));
+  }
+
+  private static void attaches(AtPages manager, String files)
+      throws IOException, InterruptedException {
+    Sample notes = Sample.of(notes());
+    for (int i = 0; i < FILES; i++) {
+      manager.send(files, "files", "Notes " + i + ".pdf", notes, 303);
+    }
+    Sample scan = Sample.of(scan());
+    for (int i = 0; i < SCANS; i++) {
+      manager.send(files, "files", "Scan " + i + ".jpg", scan, 303);
+    }
+  }
+
+  private static byte[] notes() throws IOException {
     try (PDDocument pdf = new PDDocument()) {
       for (int i = 0; i < PAGES_OF_A_FILE; i++) {
         PDPage page = new PDPage(PDRectangle.A4);
@@ -126,10 +127,8 @@ class PackFigures {
 
   /** A picture as large as one of a page that was scanned. */
   private static byte[] scan() throws IOException {
-    java.awt.image.BufferedImage page =
-        new java.awt.image.BufferedImage(1654, 2339, java.awt.image.BufferedImage.TYPE_BYTE_GRAY);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    javax.imageio.ImageIO.write(page, "jpeg", out);
+    ImageIO.write(new BufferedImage(1654, 2339, BufferedImage.TYPE_BYTE_GRAY), "jpeg", out);
     byte[] noise = new byte[SCAN]; // behind its end, where nothing reads it
     new Random(1).nextBytes(noise);
     out.write(noise);

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +49,7 @@ class StartFigures {
       double seconds = (System.nanoTime() - begin) / 1e9;
       Thread.sleep(REST);
       ProcessHandle database = service.process().children().findFirst().orElseThrow();
-      return new Start(seconds, megabytes(service.process()), megabytes(database));
+      return new Start(seconds, ProcessMemory.now(service.process()), ProcessMemory.now(database));
     }
   }
 
@@ -62,13 +61,6 @@ class StartFigures {
     if (status != 200) {
       throw new IllegalStateException(page + " answers " + status);
     }
-  }
-
-  /** What the process holds in memory, as the system counts it. */
-  private static double megabytes(ProcessHandle process) throws IOException {
-    String status = Files.readString(Path.of("/proc", Long.toString(process.pid()), "status"));
-    String kilobytes = status.replaceFirst("(?s).*VmRSS:\\s*(\\d+) kB.*", "$1");
-    return Long.parseLong(kilobytes) / 1024.0;
   }
 
   private static void print(String what, Start... runs) {

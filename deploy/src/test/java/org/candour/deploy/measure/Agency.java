@@ -1,0 +1,106 @@
+package org.candour.deploy.measure;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.deploy.api.Client;
+import org.candour.deploy.api.Schemas;
+import org.candour.deploy.launch.FrontDoor;
+import org.candour.spreadsheet.Column;
+import org.candour.spreadsheet.Spreadsheet;
+
+/**
+ * Somebody of an agency that owes an answer in a case, with a long chronology.
+ *
+ * @param answer where they answer
+ */
+record Agency(AtPages pages, String answer) {
+  private static final String CASES = "/partnerships/" + SmallHeap.PARTNERSHIP + "/cases";
+  private static final String REFERRAL =
+      "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'abuse':"
+          + " 'known', 'seriously-harmed': true}, 'answers': {'reason': 'An injury.'}}";
+  private static final List<String> UNTIL_ASKED =
+      List.of(
+          "{'do': 'do-step', 'review': 'review-1', 'step': 'threshold-agreement', 'answer':"
+              + " 'strategy-meeting'}",
+          "{'do': 'do-step', 'review': 'review-1', 'step': 'begin'}",
+          "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['tvp']}");
+
+  /** The police, once the business unit has begun a review and asked them. */
+  static Agency asked(FrontDoor door) throws IOException, InterruptedException {
+    Client unit =
+        new Client(
+            door.service().resolve("/api"),
+            Optional.of(door.token(SmallHeap.MANAGER)),
+            new Schemas("components: {}"));
+    String reference = unit.post(CASES, REFERRAL).must(201).body().path("reference").asText();
+    UNTIL_ASKED.forEach(entry -> unit.post(CASES + "/" + reference + "/entries", entry).must(200));
+    AtPages pages = AtPages.of(door, new FrontDoor.Person(SmallHeap.PARTNERSHIP, "tom-ferris"));
+    String aCase = "/p/" + SmallHeap.PARTNERSHIP + "/cases/" + reference;
+    return new Agency(pages, aCase + "/reviews/review-1/steps/agency-information/return/tvp");
+  }
+
+  String aCase() {
+    return answer.replaceFirst("/reviews/.*", "");
+  }
+
+  private static List<String[]> entries(int count) {
+    List<String[]> rows = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      LocalDate day = LocalDate.of(2020, 1, 1).plusDays(i);
+      rows.add(
+          new String[] {
+            day.getDayOfMonth() + "/" + day.getMonthValue() + "/" + day.getYear(),
+            "Record " + i,
+            "Visit " + i + ". " + "Seen at home with both parents. ".repeat(9)
+          });
+    }
+    return rows;
+  }
+
+  static Sample csv(int count) {
+    StringBuilder csv = new StringBuilder("Date,Source,What happened\r\n");
+    entries(count).forEach(row -> csv.append(String.join(",", row)).append("\r\n"));
+    return Sample.of(csv.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  static Sample workbook(int count) throws IOException {
+    List<Column> columns =
+        List.of(
+            Column.text("Date", 12), Column.text("Source", 20), Column.text("What happened", 60));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Spreadsheet.write(
+        out,
+        book ->
+            book.sheet(
+                "Ours",
+                columns,
+                sheet -> {
+                  for (String[] row : entries(count)) {
+                    sheet.row((Object[]) row);
+                  }
+                }));
+    return Sample.of(out.toByteArray());
+  }
+
+  /** Sends the spreadsheet, and answers with the page that shows what was understood. */
+  String sends(String name, Sample sheet) throws IOException, InterruptedException {
+    String page = pages.send(answer + "/chronology/sheet", "file", name, sheet, 200);
+    assertTrue(page.contains("Nothing is saved yet"), page);
+    return page;
+  }
+
+  /** Says that it is right. */
+  void saves(String page) throws IOException, InterruptedException {
+    Map<String, String> form = AtPages.hidden(page, "name=\"read\"");
+    form.put("how", "instead");
+    pages.send(answer + "/chronology", form);
+  }
+}

@@ -1,0 +1,132 @@
+package org.candour.deploy.measure;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.candour.deploy.launch.FrontDoor;
+
+/** Somebody who uses the pages of the service as a browser does, with the cookies of one. */
+record AtPages(HttpClient http, URI service, String cookies, String formToken) {
+  private static final Pattern FORM = Pattern.compile("(?s)<form\\b.*?</form>");
+  private static final Pattern HIDDEN =
+      Pattern.compile("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"");
+  private static final String BOUNDARY = "a-form-with-a-file";
+
+  static AtPages of(FrontDoor door, FrontDoor.Person person)
+      throws IOException, InterruptedException {
+    return new AtPages(
+        door.http(),
+        door.service(),
+        "candour-form=" + door.formToken() + "; candour=" + door.session(person),
+        door.formToken());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(service.resolve(path)).header("Cookie", cookies);
+  }
+
+  String page(String path) throws IOException, InterruptedException {
+    return expect(http.send(request(path).build(), BodyHandlers.ofString()), 200).body();
+  }
+
+  InputStream file(String path) throws IOException, InterruptedException {
+    return expect(http.send(request(path).build(), BodyHandlers.ofInputStream()), 200).body();
+  }
+
+  /** Where the first link of a page leads that begins and ends like this. */
+  static String link(String page, String pattern) {
+    Matcher link = Pattern.compile("href=\"(" + pattern + ")\"").matcher(page);
+    if (!link.find()) {
+      throw new IllegalStateException("no link " + pattern + " in " + page);
+    }
+    return link.group(1);
+  }
+
+  /** What nobody sees of the form in which this stands. */
+  static Map<String, String> hidden(String page, String within) {
+    String form =
+        FORM.matcher(page)
+            .results()
+            .map(its -> its.group())
+            .filter(its -> its.contains(within))
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException("no form with " + within + " in " + page));
+    Map<String, String> fields = new LinkedHashMap<>();
+    HIDDEN
+        .matcher(form)
+        .results()
+        .forEach(
+            its ->
+                fields.put(
+                    its.group(1), its.group(2).replace("&quot;", "\"").replace("&amp;", "&")));
+    return fields;
+  }
+
+  /** Sends a form that is taken, and answers with where it leads. */
+  String send(String path, Map<String, String> fields) throws IOException, InterruptedException {
+    String form =
+        fields.entrySet().stream()
+            .map(one -> one.getKey() + "=" + encoded(one.getValue()))
+            .collect(Collectors.joining("&"));
+    HttpRequest request =
+        request(path)
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(BodyPublishers.ofString(form + "&csrf=" + formToken))
+            .build();
+    return expect(http.send(request, BodyHandlers.ofString()), 303)
+        .headers()
+        .firstValue("Location")
+        .orElseThrow();
+  }
+
+  /** Sends a form with a file, and answers with the page that comes. */
+  String send(String path, String field, String name, Sample file, int status)
+      throws IOException, InterruptedException {
+    String before = part("csrf") + formToken + "\r\n" + part(field + "\"; filename=\"" + name);
+    byte[] head = before.getBytes(StandardCharsets.UTF_8);
+    byte[] end = ("\r\n--" + BOUNDARY + "--\r\n").getBytes(StandardCharsets.UTF_8);
+    BodyPublisher body =
+        BodyPublishers.ofInputStream(
+            () ->
+                new SequenceInputStream(
+                    new SequenceInputStream(new ByteArrayInputStream(head), file.open()),
+                    new ByteArrayInputStream(end)));
+    HttpRequest request =
+        request(path)
+            .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
+            .POST(BodyPublishers.fromPublisher(body, head.length + file.length() + end.length))
+            .build();
+    return expect(http.send(request, BodyHandlers.ofString()), status).body();
+  }
+
+  private static String part(String name) {
+    return "--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"" + name + "\"\r\n\r\n";
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  static <T> HttpResponse<T> expect(HttpResponse<T> answer, int status) {
+    if (answer.statusCode() != status) {
+      throw new IllegalStateException(
+          answer.request().uri() + " answers " + answer.statusCode() + " " + answer.body());
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.deploy.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Large files and long lists on their way in and out of the service as it is shipped, with a heap
+ * of 512 MB, as a browser sends them. {@code deploy/measure files} runs it.
+ */
+@DisplayName("Figures of files")
+@EnabledIfSystemProperty(named = "candour.measure", matches = "true")
+class FileFigures {
+  private static final int RUNS = 3;
+  private static final int ENTRIES = 2_000;
+
+  @Test
+  void with_a_heap_of_512_megabytes() throws Exception {
+    try (SmallHeap running = SmallHeap.start(Map.of())) {
+      Agency agency = Agency.asked(running.door());
+      AtPages manager = running.manager();
+      double before = running.mostMemory();
+      upload(manager, agency.aCase() + "/files", Sample.noise(100));
+      double uploaded = running.mostMemory();
+      print("  memory of the service: %.0f MB before, %.0f MB at most", before, uploaded);
+      chronology(agency, "ours.xlsx", Agency.workbook(ENTRIES));
+      chronology(agency, "ours.csv", Agency.csv(ENTRIES));
+      print(
+          "  memory of the service: %.0f MB before, %.0f MB at most",
+          uploaded, running.mostMemory());
+    }
+  }
+
+  private static void upload(AtPages who, String files, Sample file)
+      throws IOException, InterruptedException {
+    String hash = file.hash();
+    double[] in = new double[RUNS];
+    double[] out = new double[RUNS];
+    for (int run = 0; run < RUNS; run++) {
+      String name = "scans-" + run + ".pdf";
+      long begin = System.nanoTime();
+      who.send(files, "files", name, file, 303);
+      in[run] = since(begin);
+      String page = who.page(files);
+      String line = page.substring(0, page.indexOf(">" + name + "<") + 1);
+      String href = line.substring(line.lastIndexOf("href=\"") + 6).replaceFirst("\".*", "");
+      begin = System.nanoTime();
+      assertEquals(hash, Sample.hash(who.file(href)));
+      out[run] = since(begin);
+    }
+    print("a file of 100 MB: in %.1f s, out %.1f s", Rate.median(in), Rate.median(out));
+  }
+
+  /** From a spreadsheet, as people do it: it is read, looked at, and then saved. */
+  private static void chronology(Agency agency, String name, Sample sheet)
+      throws IOException, InterruptedException {
+    double[] read = new double[RUNS];
+    double[] saved = new double[RUNS];
+    for (int run = 0; run < RUNS; run++) {
+      long begin = System.nanoTime();
+      String page = agency.sends(name, sheet);
+      read[run] = since(begin);
+      begin = System.nanoTime();
+      agency.saves(page);
+      saved[run] = since(begin);
+    }
+    print(
+        "%,d entries from %s: read in %.1f s and saved in %.1f s, the first time %.1f and %.1f s",
+        ENTRIES, name, Rate.median(read), Rate.median(saved), read[0], saved[0]);
+  }
+
+  private static double since(long begin) {
+    return (System.nanoTime() - begin) / 1e9;
+  }
+
+  private static void print(String format, Object... values) {
+    System.out.println(String.format(Locale.UK, format, values));
+  }
+}

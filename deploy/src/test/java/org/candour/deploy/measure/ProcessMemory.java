@@ -1,0 +1,25 @@
+package org.candour.deploy.measure;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What a process holds in memory, as the system counts it, in megabytes. */
+final class ProcessMemory {
+  private ProcessMemory() {}
+
+  static double now(ProcessHandle process) throws IOException {
+    return of(process, "VmRSS");
+  }
+
+  /** The most that it has held since it began. */
+  static double most(ProcessHandle process) throws IOException {
+    return of(process, "VmHWM");
+  }
+
+  private static double of(ProcessHandle process, String what) throws IOException {
+    String status = Files.readString(Path.of("/proc", Long.toString(process.pid()), "status"));
+    String kilobytes = status.replaceFirst("(?s).*" + what + ":\\s*(\\d+) kB.*", "$1");
+    return Long.parseLong(kilobytes) / 1024.0;
+  }
+}
