@@ -42,6 +42,7 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.printing.PdfChecker;
 import org.candour.proof.Octets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,17 @@ class PacksTest {
   }
 
   @Test
+  void has_files_in_the_order_in_which_they_were_attached(TestStore db) throws IOException {
+    Ground ground = Ground.on(db);
+    ground.attaches("Scan 1.pdf");
+    ground.attaches("Scan 2.pdf");
+    ground.makes();
+    assertEquals(
+        ground.part("manager", "Scan 1.pdf").place().first() + 2,
+        ground.part("manager", "Scan 2.pdf").place().first());
+  }
+
+  @Test
   void shows_everybody_what_they_may_read_and_keeps_the_numbers(TestStore db) throws IOException {
     Ground ground = Ground.on(db);
     ground.makes();
@@ -304,5 +316,6 @@ class PacksTest {
     assertEquals("Agenda", titles.get(0));
     assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
+    assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
   }
 }
