@@ -71,8 +71,10 @@ public final class Candour {
     IssuerKeys.by(settings)
         .map(stopping::later)
         .ifPresent(keys -> System.setProperty(IssuerKeys.LOCATION, keys.location()));
-    starting.close(); // the server listens there from now on
-    stopping.later(Server.start(installation, groundwork.home(), listening, format));
+    Server server =
+        stopping.later(Server.start(installation, groundwork.home(), listening, format));
+    starting.close();
+    server.listen();
     FrontPage page = new FrontPage(listening);
     page.demand();
     stopping.later(new DailyBackup(settings, installation, groundwork.home().folder()).begin());

@@ -9,9 +9,8 @@ import java.util.Map;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * Answers where the service will be, while its database is started and brought up to date: that it
- * is starting, and when to come back. Whoever asks whether it is ready is told that it is not, and
- * that it lives.
+ * Answers where the service will be, until all of it has started: that it is starting, and when to
+ * come back. Whoever asks whether it is ready is told that it is not, and that it lives.
  */
 final class StartingPage implements AutoCloseable {
   private static final int OK = 200;

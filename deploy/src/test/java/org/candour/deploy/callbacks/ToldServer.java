@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Another program that is told of changes, on this computer alone. */
-final class ToldServer implements AutoCloseable {
+public final class ToldServer implements AutoCloseable {
   private static final String PASSWORD = "password";
 
   private final HttpServer server;
@@ -36,8 +36,9 @@ final class ToldServer implements AutoCloseable {
   }
 
   /** A message that it got. */
-  record Told(String path, Headers headers, String body) {
-    String header(String name) {
+  public record Told(String path, Headers headers, String body) {
+    /** What one of its headers says. */
+    public String header(String name) {
       return headers.getFirst(name);
     }
   }
@@ -46,7 +47,8 @@ final class ToldServer implements AutoCloseable {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   }
 
-  static ToldServer start() throws IOException {
+  /** One that takes whatever it is told. */
+  public static ToldServer start() throws IOException {
     return new ToldServer(HttpServer.create(here(), 0));
   }
 
@@ -108,7 +110,8 @@ final class ToldServer implements AutoCloseable {
     status = with;
   }
 
-  URI address() {
+  /** Where it is told. */
+  public URI address() {
     return URI.create("http://127.0.0.1:" + port() + "/told");
   }
 
@@ -116,7 +119,8 @@ final class ToldServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  List<Told> told() {
+  /** All that it was told, in order. */
+  public List<Told> told() {
     return told;
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,11 +17,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.candour.deploy.api.Client;
 import org.candour.deploy.api.Schemas;
 import org.candour.deploy.launch.RunningService;
@@ -171,13 +174,33 @@ class RealServiceIT {
   // --- starting ---
 
   @Test
-  void starting_again_changes_nothing() throws SQLException {
+  void starting_again_changes_nothing_and_is_never_answered_as_a_fault()
+      throws SQLException, InterruptedException {
     Map<String, String> before = service.database().contents();
     List<String> rights = rights();
-    service.startAgain();
+    Set<Integer> meanwhile = answersUntil(CompletableFuture.runAsync(service::startAgain));
     assertEquals(before, service.database().contents());
     assertEquals(rights, rights());
     operator.get(OURS, "Desk");
+    meanwhile.remove(200);
+    assertEquals(Set.of(503), meanwhile, "a proxy passes any other answer on to people");
+  }
+
+  private Set<Integer> answersUntil(CompletableFuture<Void> over) throws InterruptedException {
+    HttpRequest page =
+        HttpRequest.newBuilder(service.api().resolve("/api/problems/refused")).build();
+    HttpClient http = HttpClient.newHttpClient();
+    Set<Integer> answers = new HashSet<>();
+    while (!over.isDone()) {
+      try {
+        answers.add(http.send(page, HttpResponse.BodyHandlers.discarding()).statusCode());
+      } catch (IOException nobodyListens) {
+        // a proxy asks another node
+      }
+      Thread.sleep(100);
+    }
+    over.join();
+    return answers;
   }
 
   @Test

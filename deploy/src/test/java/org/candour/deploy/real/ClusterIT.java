@@ -1,0 +1,328 @@
+package org.candour.deploy.real;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.candour.casework.secret.Secret;
+import org.candour.deploy.callbacks.ToldServer;
+import org.candour.persistence.OpenStore;
+import org.candour.persistence.Stores;
+import org.candour.signin.SessionLimits;
+import org.candour.signin.Sessions;
+import org.candour.tenancy.PersonId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Two nodes of the service, each with a database server of its own before the others of a cluster
+ * of three. {@code deploy/cluster} runs it with as many deaths as it is told, and from an earlier
+ * release on if there is one.
+ */
+@Tag("long")
+@DisplayName("On several machines")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClusterIT {
+  private static final int DEATHS = Integer.getInteger("candour.test.deaths", 5);
+  private static final List<String> PROGRAMS = List.of("program-1", "program-2", "program-3");
+  private static final List<String> PEOPLE = List.of("ann", "bob");
+  private static final String RELEASE = "candour.test.dist";
+  private static final Duration LASTS = Duration.ofHours(10);
+
+  private final Path folder = Path.of("target/it", "cluster-" + UUID.randomUUID());
+  private final Map<String, String> settings = new HashMap<>();
+  private final List<ServiceNode> nodes = new ArrayList<>();
+  private GaleraCluster databases;
+  private Issuer issuer;
+  private ToldServer told;
+
+  @BeforeAll
+  void start() throws Exception {
+    Files.createDirectories(folder);
+    databases = GaleraCluster.start(folder.resolve("databases"));
+    issuer = Issuer.start();
+    told = ToldServer.start();
+    settings.putAll(issuer.settings());
+    settings.putAll(keys());
+    settings.put("CANDOUR_HEADS_FOLDER", folder.resolve("heads").toAbsolutePath().toString());
+    settings.put("CANDOUR_HEADS_SECONDS", "10");
+    settings.put("CANDOUR_ADDRESS_PUBLIC", "https://candour.example.org");
+    settings.put("CANDOUR_CALLBACKS_INSIDE", "127.0.0.1");
+    settings.put("CANDOUR_PARTNERSHIPS", RealService.PARTNERSHIP);
+    List<String> operators = new ArrayList<>();
+    for (String one : List.of(PROGRAMS, PEOPLE).stream().flatMap(List::stream).toList()) {
+      operators.add(RealService.PARTNERSHIP + "=" + one + " Somebody");
+    }
+    settings.put("CANDOUR_OPERATORS", String.join(",", operators));
+    for (int i = 0; i < 2; i++) {
+      nodes.add(new ServiceNode(folder.resolve("node-" + i), on(i)));
+    }
+    String now = System.getProperty(RELEASE);
+    System.setProperty(RELEASE, System.getProperty("candour.test.before", now));
+    try {
+      // both at once, on a database that has no tables yet
+      CompletableFuture<Void> other = CompletableFuture.runAsync(nodes.get(1)::start);
+      nodes.get(0).start();
+      other.join();
+    } finally {
+      System.setProperty(RELEASE, now);
+    }
+  }
+
+  private Map<String, String> on(int server) {
+    Map<String, String> all = new HashMap<>(settings);
+    all.putAll(databases.settings(server));
+    return all;
+  }
+
+  /** Both nodes need the same keys, so they are made before the first start, as the page says. */
+  private Map<String, String> keys() throws IOException, InterruptedException {
+    String made =
+        "umask 077; openssl genpkey -algorithm ed25519 -out heads.pem;"
+            + " openssl rand -base64 32 > files.key";
+    int ended = new ProcessBuilder("sh", "-ec", made).directory(folder.toFile()).start().waitFor();
+    assertEquals(0, ended);
+    Path keys = folder.toAbsolutePath();
+    return Map.of(
+        "CANDOUR_HEADS_KEY", keys.resolve("heads.pem").toString(),
+        "CANDOUR_FILES_KEY", keys.resolve("files.key").toString());
+  }
+
+  @AfterAll
+  void stop() {
+    nodes.forEach(ServiceNode::close);
+    if (databases != null) {
+      databases.close();
+    }
+    told.close();
+    issuer.close();
+  }
+
+  @Test
+  void how_often_somebody_asks_is_counted_for_all_nodes_together() throws Exception {
+    HttpClient http = HttpClient.newHttpClient();
+    Instant begun = Instant.now();
+    int asked = 0;
+    int last = 0;
+    while (last != 429 && asked < 1_000) {
+      URI node = nodes.get(asked % nodes.size()).address();
+      last =
+          http.send(
+                  HttpRequest.newBuilder(node.resolve("/sign-in"))
+                      .header("Content-Type", "application/x-www-form-urlencoded")
+                      .header("X-Forwarded-For", "203.0.113.9")
+                      .POST(BodyPublishers.ofString("person=x"))
+                      .build(),
+                  BodyHandlers.discarding())
+              .statusCode();
+      asked++;
+    }
+    long since = Duration.between(begun, Instant.now()).toSeconds();
+    int most = 300 + 2 * (int) since + 3; // two more each second
+    assertTrue(asked > 300 && asked <= most, asked + " in " + since + " seconds");
+  }
+
+  @Test
+  void nothing_is_lost_when_a_node_of_either_kind_dies() throws Exception {
+    Balancer balancer = new Balancer(nodes.stream().map(ServiceNode::address).toList());
+    Acknowledged acknowledged = new Acknowledged();
+    AtomicBoolean enough = new AtomicBoolean();
+    tellMe(balancer);
+    String first = user(balancer, PROGRAMS.get(0), acknowledged, enough).refer();
+    int more = entries().get(first) - 1; // a referral is more than one entry
+    ExecutorService threads = Executors.newCachedThreadPool();
+    List<Future<Boolean>> all = new ArrayList<>();
+    for (String program : PROGRAMS) {
+      all.add(threads.submit(user(balancer, program, acknowledged, enough).program()));
+    }
+    for (String person : PEOPLE) {
+      all.add(threads.submit(user(balancer, person, acknowledged, enough).reader(session(person))));
+    }
+    Map<String, Duration> gaps = new TreeMap<>();
+    try {
+      for (ServiceNode node : nodes) { // as for an upgrade
+        node.close();
+        node.start();
+      }
+      for (int i = 0; i < DEATHS && all.stream().noneMatch(Future::isDone); i++) {
+        Thread.sleep(2_000);
+        acknowledged.gap();
+        String died = dies(i);
+        gaps.merge(died, acknowledged.gap(), (a, b) -> a.compareTo(b) > 0 ? a : b);
+      }
+    } finally {
+      enough.set(true);
+    }
+    for (Future<Boolean> one : all) {
+      one.get();
+    }
+    threads.shutdown();
+    System.out.println(
+        String.format(
+            Locale.UK,
+            "%d deaths: %,d writes acknowledged; the longest time without one, by who died: %s;"
+                + " nobody waited longer than %s; %d requests were handed to another node",
+            DEATHS,
+            acknowledged.writes(),
+            gaps,
+            balancer.longest(),
+            balancer.again()));
+    Map<String, Integer> there = entries();
+    there.replaceAll((reference, count) -> count - more);
+    assertEquals(acknowledged.entries(), there, "acknowledged, and there");
+    Set<String> lost = new HashSet<>(acknowledged.notes().keySet());
+    lost.removeAll(notes());
+    assertEquals(Set.of(), lost);
+    tellsOnce(acknowledged.entries().keySet());
+    assertEquals("", verified());
+  }
+
+  private ClusterUser user(
+      Balancer service, String person, Acknowledged acknowledged, AtomicBoolean enough) {
+    return new ClusterUser(service, issuer, person, acknowledged, enough);
+  }
+
+  /** Each server and each node of the service in turn; back before the next one goes. */
+  private String dies(int turn) throws Exception {
+    int which = turn % (GaleraCluster.SIZE + nodes.size());
+    if (which % 2 == 0) {
+      GaleraServer server = databases.servers().get(which / 2);
+      server.kill();
+      Thread.sleep(8_000); // the others go on without it
+      server.startAgain();
+      databases.awaitWhole();
+      return "database";
+    }
+    ServiceNode node = nodes.get(which / 2);
+    node.kill();
+    node.start();
+    return "service";
+  }
+
+  /** As the sign-in leaves it in a browser. */
+  private Secret session(String person) {
+    try (OpenStore store =
+        Stores.open(
+            databases.url(0), ForeignDatabase.RUNTIME, ForeignDatabase.RUNTIME_PASSWORD, 1)) {
+      SessionLimits limits = new SessionLimits(LASTS, LASTS, Duration.ofMinutes(5), LASTS);
+      return new Sessions(store, InstantSource.system(), limits)
+          .begin(new PersonId(person), Optional.empty());
+    }
+  }
+
+  private List<String> ask(String question) throws SQLException {
+    try (Connection owner = databases.asOwner()) {
+      return ForeignDatabase.firstColumn(owner, question);
+    }
+  }
+
+  /** How many entries each case has. */
+  private Map<String, Integer> entries() throws SQLException {
+    Map<String, Integer> entries = new HashMap<>();
+    for (String one :
+        ask(
+            "select concat(c.reference, ' ', count(*)) from review_case c join journal_entry e"
+                + " on e.partnership = c.partnership and e.subject = c.id group by c.reference")) {
+      int space = one.indexOf(' ');
+      entries.put(one.substring(0, space), Integer.parseInt(one.substring(space + 1)));
+    }
+    return entries;
+  }
+
+  private Set<String> notes() throws SQLException {
+    Set<String> notes = new HashSet<>();
+    for (String about : ask("select about from own_note")) {
+      notes.add(about.substring(about.indexOf('/') + 1));
+    }
+    return notes;
+  }
+
+  // --- a job that runs on one node at a time: it tells this program of each case ---
+
+  private void tellMe(Balancer balancer) throws Exception {
+    int answered =
+        balancer
+            .send(
+                "/api/partnerships/" + RealService.PARTNERSHIP + "/callbacks",
+                HttpRequest.newBuilder()
+                    .header("Authorization", "Bearer " + issuer.token(PROGRAMS.get(0)))
+                    .header("Content-Type", "application/json")
+                    .POST(
+                        BodyPublishers.ofString(
+                            "{\"address\": \""
+                                + told.address()
+                                + "\", \"kinds\": [\"case-referred\"]}")))
+            .statusCode();
+    assertEquals(201, answered);
+  }
+
+  /** What a node had taken that died is told later by another one, under the same id. */
+  private void tellsOnce(Set<String> references) throws InterruptedException {
+    int mostLate = DEATHS;
+    Instant last = Instant.now().plusSeconds(90);
+    while (ids().size() < references.size() - mostLate && Instant.now().isBefore(last)) {
+      Thread.sleep(500);
+    }
+    Map<String, Set<String>> ids = ids();
+    assertTrue(ids.size() >= references.size() - mostLate, ids.size() + " of " + references.size());
+    ids.values().removeIf(its -> its.size() == 1);
+    assertEquals(Map.of(), ids, "told twice as if it were two things");
+    assertTrue(told.told().size() <= references.size() + DEATHS, "told again without a reason");
+  }
+
+  /** Under which ids each case was told. */
+  private Map<String, Set<String>> ids() {
+    Map<String, Set<String>> ids = new HashMap<>();
+    for (ToldServer.Told one : told.told()) {
+      String reference = one.body().replaceFirst("(?s).*\"reference\":\"([^\"]+)\".*", "$1");
+      ids.computeIfAbsent(reference, its -> new HashSet<>()).add(one.header("webhook-id"));
+    }
+    return ids;
+  }
+
+  /** What the command says against the record. */
+  private String verified() throws IOException, InterruptedException {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Dcandour.home=" + folder.resolve("node-0"),
+            "-jar",
+            Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString(),
+            "verify");
+    command.environment().putAll(on(0));
+    Path said = folder.resolve("verified.txt");
+    int ended = command.redirectErrorStream(true).redirectOutput(said.toFile()).start().waitFor();
+    return ended == 0 ? "" : Files.readString(said);
+  }
+}

@@ -1,0 +1,140 @@
+package org.candour.deploy.real;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.candour.casework.secret.Secret;
+
+/**
+ * Somebody who works while nodes die: a program by the interface, or a person on pages. What is not
+ * answered as it should be ends it.
+ */
+final class ClusterUser {
+  private static final String CASES = "/api/partnerships/" + RealService.PARTNERSHIP + "/cases";
+  private static final String PAGES = "/p/" + RealService.PARTNERSHIP;
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int ENTRIES = 8;
+
+  /** Nobody may refer more than one case a second for long. */
+  private static final long PAUSE = 150;
+
+  private final Balancer service;
+  private final Issuer issuer;
+  private final String person;
+  private final Acknowledged acknowledged;
+  private final AtomicBoolean enough;
+
+  ClusterUser(
+      Balancer service,
+      Issuer issuer,
+      String person,
+      Acknowledged acknowledged,
+      AtomicBoolean enough) {
+    this.service = service;
+    this.issuer = issuer;
+    this.person = person;
+    this.acknowledged = acknowledged;
+    this.enough = enough;
+  }
+
+  /** Refers cases, and records something in each. */
+  Callable<Boolean> program() {
+    return () -> {
+      while (!enough.get()) {
+        String reference = refer();
+        for (int i = 0; i < ENTRIES && !enough.get(); i++) {
+          Thread.sleep(PAUSE);
+          String facts = "{'do': 'record-facts', 'facts': {'improvements': " + (i % 2 == 0) + "}}";
+          post(CASES + "/" + reference + "/entries", facts, 200);
+          acknowledged.entry(reference);
+        }
+        must(service.send(CASES + "/" + reference, authorized()), 200);
+      }
+      return true;
+    };
+  }
+
+  /** A new case. */
+  String refer() throws GeneralSecurityException, InterruptedException, IOException {
+    String referral =
+        "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'abuse':"
+            + " 'known', 'seriously-harmed': true}, 'answers': {'reason': 'A test.'}}";
+    String reference = JSON.readTree(post(CASES, referral, 201)).path("reference").asText();
+    acknowledged.entry(reference);
+    return reference;
+  }
+
+  /** By a key, so that it is recorded once however often it is sent. */
+  private String post(String path, String json, int expected)
+      throws GeneralSecurityException, InterruptedException {
+    return must(
+            service.send(
+                path,
+                authorized()
+                    .header("Content-Type", "application/json")
+                    .header("Idempotency-Key", UUID.randomUUID().toString())
+                    .POST(BodyPublishers.ofString(json.replace('\'', '"')))),
+            expected)
+        .body();
+  }
+
+  private HttpRequest.Builder authorized() throws GeneralSecurityException {
+    return HttpRequest.newBuilder().header("Authorization", "Bearer " + issuer.token(person));
+  }
+
+  /** Reads the work list and cases, and keeps a note on each. */
+  Callable<Boolean> reader(Secret session) {
+    String form = "0123456789abcdef".repeat(3);
+    String cookies = "__Host-candour=" + session.words() + "; __Host-candour-form=" + form;
+    return () -> {
+      while (!enough.get()) {
+        must(page(PAGES + "/work", cookies), 200);
+        for (String reference : List.copyOf(acknowledged.entries().keySet())) {
+          if (enough.get()) {
+            break;
+          }
+          String at = PAGES + "/cases/" + reference;
+          must(page(at, cookies), 200);
+          String id = UUID.randomUUID().toString();
+          HttpRequest.Builder note =
+              HttpRequest.newBuilder()
+                  .header("Cookie", cookies)
+                  .header("Content-Type", "application/x-www-form-urlencoded")
+                  .POST(
+                      BodyPublishers.ofString(
+                          "csrf=" + form + "&do=write&text=Ring+them.&note=" + id));
+          String next =
+              must(service.send(at + "/notes", note), 303)
+                  .headers()
+                  .firstValue("Location")
+                  .orElse("");
+          if (!next.contains("/notes")) {
+            throw new IOException("after a note comes " + next);
+          }
+          acknowledged.note(id, reference);
+          Thread.sleep(PAUSE);
+        }
+      }
+      return true;
+    };
+  }
+
+  private HttpResponse<String> page(String path, String cookies) throws InterruptedException {
+    return service.send(path, HttpRequest.newBuilder().header("Cookie", cookies));
+  }
+
+  private static HttpResponse<String> must(HttpResponse<String> answer, int expected) {
+    if (answer.statusCode() != expected) {
+      throw new IllegalStateException(
+          answer.uri() + " answered " + answer.statusCode() + "\n" + answer.body());
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,157 @@
+package org.candour.deploy.real;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Three database servers that each hold all data: the MariaDB that is shipped, with the library of
+ * Debian's package {@code galera-4}. That is fetched and unpacked, not installed.
+ */
+final class GaleraCluster implements AutoCloseable {
+  static final int SIZE = 3;
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Path UNPACKED = Path.of("target/galera").toAbsolutePath();
+  private static final Path LIBRARY = UNPACKED.resolve("usr/lib/galera/libgalera_smm.so");
+  private static final String SCRIPT = "wsrep_sst_copy";
+
+  private final Path programs =
+      Path.of(System.getProperty("candour.test.dist"), "mariadb").toAbsolutePath();
+  private final Path folder;
+  private final List<GaleraServer> servers = new ArrayList<>();
+
+  private GaleraCluster(Path folder) throws IOException {
+    this.folder = folder.toAbsolutePath();
+    for (int i = 1; i <= SIZE; i++) {
+      servers.add(new GaleraServer(this.folder.resolve("n" + i), this));
+    }
+    Path script = folder.resolve(SCRIPT);
+    try (InputStream in =
+        Objects.requireNonNull(GaleraCluster.class.getResourceAsStream("/cluster/" + SCRIPT))) {
+      Files.copy(in, script);
+    }
+    script.toFile().setExecutable(true);
+  }
+
+  static GaleraCluster start(Path folder) throws IOException, InterruptedException, SQLException {
+    fetch();
+    GaleraCluster cluster = new GaleraCluster(folder);
+    try {
+      cluster.servers.get(0).found();
+      cluster.awaitWhole(1);
+      for (int i = 1; i < SIZE; i++) {
+        cluster.servers.get(i).join();
+        cluster.awaitWhole(i + 1);
+      }
+      cluster.makeAccounts();
+      return cluster;
+    } catch (IOException | InterruptedException | SQLException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  private static void fetch() throws IOException, InterruptedException {
+    if (!Files.exists(LIBRARY)) {
+      Files.createDirectories(UNPACKED);
+      Process fetched =
+          new ProcessBuilder(
+                  "sh", "-ec", "apt-get -q download galera-4 && dpkg-deb -x galera-4_*.deb .")
+              .directory(UNPACKED.toFile())
+              .inheritIO()
+              .start();
+      if (fetched.waitFor() != 0) {
+        throw new IOException(
+            "Debian's package galera-4 could not be fetched. It needs apt-get, and the lists of"
+                + " packages that “apt-get update” brings.");
+      }
+    }
+  }
+
+  private void makeAccounts() throws IOException, SQLException {
+    try (Connection root = servers.get(0).asAdministrator();
+        Statement statement = root.createStatement()) {
+      statement.execute(ForeignDatabase.NOBODY + ForeignDatabase.statements());
+    }
+  }
+
+  Path programs() {
+    return programs;
+  }
+
+  Path provider() {
+    return LIBRARY;
+  }
+
+  /** Where the script is by which a server that joins gets the data. */
+  Path scripts() {
+    return folder;
+  }
+
+  String members() {
+    return servers.stream().map(GaleraServer::group).collect(Collectors.joining(","));
+  }
+
+  List<GaleraServer> servers() {
+    return servers;
+  }
+
+  /** Its address for a node of the service, which works on this server as long as it is there. */
+  String url(int first) {
+    return Stream.iterate(first, i -> i + 1)
+        .limit(SIZE)
+        .map(i -> "127.0.0.1:" + servers.get(i % SIZE).port())
+        .collect(Collectors.joining(",", "jdbc:mysql://", "/candour"));
+  }
+
+  /** What a node of the service has to be told of it. */
+  Map<String, String> settings(int first) {
+    return ForeignDatabase.settings(url(first));
+  }
+
+  Connection asOwner() throws SQLException {
+    return DriverManager.getConnection(
+        url(0), ForeignDatabase.OWNER, ForeignDatabase.OWNER_PASSWORD);
+  }
+
+  /** Until each of them takes part again. */
+  void awaitWhole() throws IOException, InterruptedException {
+    awaitWhole(SIZE);
+  }
+
+  private void awaitWhole(int size) throws IOException, InterruptedException {
+    Instant last = Instant.now().plus(PATIENCE);
+    for (GaleraServer one : servers.subList(0, size)) {
+      while (!one.isOneOf(size)) {
+        if (Instant.now().isAfter(last)) {
+          throw new IOException("a server of the cluster does not take part: see " + folder);
+        }
+        Thread.sleep(100);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      for (GaleraServer one : servers) {
+        one.stop();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
