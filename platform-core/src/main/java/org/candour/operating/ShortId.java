@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.casework.store.opening.SandboxId;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -18,7 +19,7 @@ final class ShortId {
 
   /** The first one that is free. */
   static PartnershipId of(String name, Predicate<PartnershipId> taken) {
-    String words = words(name);
+    String words = SandboxId.unlike(words(name));
     return Stream.iterate(1, number -> number + 1)
         .map(number -> new PartnershipId(number == 1 ? words : words + "-" + number))
         .filter(taken.negate())

@@ -14,6 +14,11 @@ public final class SandboxId {
     return p.value().matches(".+" + MARK + "(-[0-9]+)?");
   }
 
+  /** These words, so that they are not the id of one, with whichever number behind them. */
+  public static String unlike(String words) {
+    return words.replaceFirst(MARK + "$", MARK.substring(1));
+  }
+
   /** The id of a partnership's sandbox of this number. */
   public static PartnershipId of(PartnershipId whose, int number) {
     String end = MARK + (number == 1 ? "" : "-" + number);

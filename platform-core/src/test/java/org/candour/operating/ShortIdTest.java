@@ -1,0 +1,35 @@
+package org.candour.operating;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.casework.store.opening.SandboxId;
+import org.candour.tenancy.PartnershipId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The id of a new partnership")
+class ShortIdTest {
+  @Test
+  @DisplayName("is found also for a name that ends as the id of a sandbox does")
+  void namedLikeASandbox() {
+    assertEquals("brooksandbox", idOf("Brook Sandbox"));
+    assertEquals("brooksandbox", idOf("Brook Sandbox Partnership"));
+    assertEquals("brook-sandbox-2-2", idOf("Brook Sandbox 2"));
+    assertEquals("sandbox", idOf("Sandbox"));
+  }
+
+  private static String idOf(String name) {
+    List<PartnershipId> tried = new ArrayList<>();
+    return ShortId.of(
+            name,
+            id -> {
+              tried.add(id);
+              assertTrue(tried.size() < 10, tried::toString);
+              return SandboxId.is(id);
+            })
+        .value();
+  }
+}
