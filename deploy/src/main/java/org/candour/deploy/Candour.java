@@ -40,6 +40,11 @@ public final class Candour {
       List<String> rest = List.of(arguments).subList(1, arguments.length);
       System.exit(PolicyFilesCommand.run(rest, Settings.ofThisProcess()));
     }
+    Optional<String> unknown = UnknownCommand.in(List.of(arguments));
+    if (unknown.isPresent()) {
+      System.err.print(unknown.get());
+      System.exit(UnknownCommand.NOT_DONE);
+    }
     Candour candour = new Candour();
     Runtime.getRuntime().addShutdownHook(new Thread(candour.stopping::run, "stopping"));
     try {

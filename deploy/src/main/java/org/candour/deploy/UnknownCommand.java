@@ -1,0 +1,40 @@
+package org.candour.deploy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A word behind the jar that is no command. Whoever typed it did not mean to start a service. */
+final class UnknownCommand {
+  static final int NOT_DONE = 2;
+
+  private static final Set<String> OF_A_POLICY =
+      Set.of("check", "examples", "compare", "try", "propose");
+  private static final String USE =
+      """
+      Behind “java -jar candour.jar” write nothing, to start the service, or one of these:
+        policy             look at a policy that is kept in files
+        export, import     move one partnership
+        backup, restore    keep all that there is, or bring it back
+        verify             check the record
+      """;
+
+  private UnknownCommand() {}
+
+  /** What to say to arguments that no command has taken; nothing where the service is to start. */
+  static Optional<String> in(List<String> arguments) {
+    String first = arguments.isEmpty() ? "" : arguments.get(0);
+    if (first.equals("--help") || first.equals("help")) {
+      return Optional.of(USE);
+    }
+    if (first.isEmpty() || first.startsWith("-")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        OF_A_POLICY.contains(first)
+            ? "Nothing was done. Write it as: java -jar candour.jar policy "
+                + String.join(" ", arguments)
+                + "\n"
+            : "Nothing was done. There is no command “" + first + "”.\n" + USE);
+  }
+}
