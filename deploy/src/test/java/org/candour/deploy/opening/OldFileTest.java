@@ -112,6 +112,19 @@ class OldFileTest {
   }
 
   @Test
+  void is_refused_for_its_day_where_another_version_begins_then() {
+    PolicyOffice office = PolicyOffice.begun(own, "eastfile");
+    DraftView first = office.begun(office.inForce());
+    String file = first.policy().text().replace(SCHOOLS, "All schools");
+    office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), FEBRUARY);
+
+    String further = file.replace("name: Hospitals", "name: Trusts");
+    String why = refused(office.version(ANN, proposed(further, false)));
+    assertTrue(why.contains("no two versions begin on one day"), why);
+    assertFalse(why.contains("a later version"), why);
+  }
+
+  @Test
   void is_proposed_on_the_version_before_it_and_leaves_nothing_behind_where_it_is_refused() {
     PolicyOffice office = PolicyOffice.begun(own, "southfile");
     DraftView first = office.begun(office.inForce());

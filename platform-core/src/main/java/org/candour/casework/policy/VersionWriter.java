@@ -24,6 +24,7 @@ import org.candour.casework.store.policy.RevisionRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.people.ProposedVersion;
+import org.candour.engine.people.TakenDay;
 import org.candour.framework.Framework;
 import org.candour.journal.Happening;
 import org.candour.journal.Happening.PolicyReturned;
@@ -148,7 +149,9 @@ record VersionWriter(DraftDesk desk, Change change) {
     FileDesk files = new FileDesk(desk);
     OlderText older = files.on(it);
     if (older.asks() && !it.undoes()) {
-      throw new Undone(new Outcome.Refused<>(older.reasons()));
+      // on the day of another version, what that one changed would be told as undone
+      List<Reason> taken = TakenDay.of(desk.request().data().history(), it.from());
+      throw new Undone(new Outcome.Refused<>(taken.isEmpty() ? older.reasons() : taken));
     }
     DraftRow draft = new DraftWriter(desk).given(files.before(it.from()), older.policy());
     if (desk.changesNothing(draft)) {

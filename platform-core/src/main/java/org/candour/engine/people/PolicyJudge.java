@@ -70,25 +70,12 @@ record PolicyJudge(PeopleContext context, Judgement judgement) {
 
   /** Numbers go up, and no two versions begin on one day. */
   private void room(PolicySent it) {
-    context.grown().frameworks().versions().stream()
-        .filter(other -> other.inForceFrom().equals(it.from()))
-        .forEach(other -> against(taken(other)));
+    TakenDay.of(context.grown().frameworks(), it.from()).forEach(this::against);
     if (context.grown().frameworks().newest() >= it.version()) {
       against(
           Reason.integrity("version", "There is a version " + it.version() + " already.")
               .toMend("Send the draft again: it gets the next number."));
     }
-  }
-
-  private static Reason taken(Framework other) {
-    return Reason.integrity(
-            "from",
-            "Version "
-                + other.version()
-                + " takes effect on "
-                + Civil.words(other.inForceFrom())
-                + ", and no two versions begin on one day.")
-        .toMend("Choose another day, or withdraw that version first.");
   }
 
   /** What was done this morning was judged by the version before. */
