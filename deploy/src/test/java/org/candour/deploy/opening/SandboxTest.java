@@ -21,8 +21,10 @@ import org.candour.casework.meetings.ComingRound;
 import org.candour.casework.people.FirstPeople;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
+import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.Policies;
+import org.candour.casework.store.opening.ClosingRow;
 import org.candour.casework.store.opening.GoesBy;
 import org.candour.casework.store.opening.SandboxRow;
 import org.candour.criteria.Value;
@@ -217,6 +219,24 @@ class SandboxTest {
     assertInstanceOf(Outcome.NotFound.class, sandboxing().begin(hannah, "none"));
     assertEquals(
         Optional.of(sandbox), sandboxing().of(hannah.who().partnership()).map(SandboxRow::sandbox));
+  }
+
+  @Test
+  void is_refused_in_words_to_a_partnership_that_is_closed() {
+    close("kent", 1, true);
+    Outcome<PartnershipId> begun = sandboxing().begin(hannah("kent"));
+    close("kent", 2, false);
+    assertEquals(new Outcome.Refused<PartnershipId>(List.of(CommandRunner.CLOSED)), begun);
+  }
+
+  private static void close(String partnership, int number, boolean closed) {
+    ClosingRow row = new ClosingRow(number, closed, NOW, HANNAH);
+    own.store()
+        .inTransaction(
+            tx -> {
+              tx.openings().change(new PartnershipId(partnership), row);
+              return row;
+            });
   }
 
   @Test

@@ -33,7 +33,7 @@ public final class CommandRunner {
   private static final Set<String> NOT_OPENED = Set.of("case", "partnership");
 
   /** What whoever wants to write in a partnership that is closed is told. */
-  private static final Reason CLOSED =
+  public static final Reason CLOSED =
       Reason.authority("This partnership is closed. You can read everything, and add nothing.")
           .toMend("Whoever runs the service can open it again.");
 

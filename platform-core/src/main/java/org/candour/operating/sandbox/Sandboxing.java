@@ -22,6 +22,7 @@ import org.candour.casework.people.FirstPeople;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Clocks;
+import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.store.PersonRow;
@@ -124,8 +125,11 @@ public class Sandboxing {
 
   private Outcome<PartnershipId> begin(Caller caller, Supplier<Optional<Tried>> wanted) {
     PartnershipId p = caller.who().partnership();
-    if (!caller.runs() || caller.closed() || SandboxId.is(p)) {
+    if (!caller.runs() || SandboxId.is(p)) {
       return new Outcome.NotFound<>("sandbox");
+    }
+    if (caller.closed()) {
+      return new Outcome.Refused<>(List.of(CommandRunner.CLOSED));
     }
     Optional<Tried> tried = wanted.get();
     if (tried.isEmpty()) {

@@ -19,6 +19,7 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.opening.LeftToThem;
 import org.candour.casework.request.Caller;
+import org.candour.casework.request.CommandRunner;
 import org.candour.config.plain.PlainPolicy;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -90,6 +91,9 @@ public class TasksController {
           done -> Pages.goTo(here(), Done.READING_CONFIRMED),
           (status, reasons) ->
               show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+    }
+    if (caller.closed()) {
+      return show(422, caller, "", List.of(FieldError.of(CommandRunner.CLOSED, "")));
     }
     question.ifPresent(one -> casework.left().leave(caller.who(), one.sentence()));
     return Pages.goTo(here(), Done.LEFT_AS_IS);
