@@ -49,6 +49,7 @@ public final class PolicyCommand {
         case "compare" -> new PolicyFiles(to).compare(given);
         case "try" -> new PolicyService(service, to).trial(given);
         case "propose" -> new PolicyService(service, to).propose(given);
+        case "" -> throw new Unusable("Nothing was done.");
         default -> throw new Unusable("“" + given.does() + "” is none of what can be done.");
       };
     } catch (Unusable e) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +37,10 @@ final class PolicyService {
   int propose(Given given) throws IOException, InterruptedException {
     Path file = given.file(0);
     byte[] text = Given.bytes(file);
-    String from =
+    LocalDate from =
         given
             .option("from")
+            .map(PolicyService::day)
             .orElseThrow(() -> new Unusable("Say with --from from which day it is in force."));
     Optional<Framework> sound = new PolicyFiles(to).withoutDefects(file, given.examples());
     if (sound.isEmpty()) {
@@ -47,7 +49,7 @@ final class PolicyService {
     Map<String, Object> sent = new LinkedHashMap<>();
     sent.put("text", letters(text));
     given.examples().ifPresent(its -> sent.put("examples", letters(Given.bytes(its))));
-    sent.put("inForceFrom", from);
+    sent.put("inForceFrom", from.toString());
     sent.put("summary", given.option("summary").orElse(sound.get().changes()));
     sent.put("undoes", given.option("undo").isPresent());
     try {
@@ -69,8 +71,29 @@ final class PolicyService {
       }
       return PolicyCommand.FINE;
     } catch (Refused e) {
-      return PolicyCommand.AGAINST;
+      return refused(e, sound.get());
     }
+  }
+
+  private static LocalDate day(String typed) {
+    try {
+      return LocalDate.parse(typed.strip());
+    } catch (DateTimeParseException e) {
+      throw new Unusable(
+          "“" + typed + "” is no day. Write --from with year, month and day, such as 2027-04-01.");
+    }
+  }
+
+  /** The file says whose it is, and a service does not say whether that partnership is there. */
+  private int refused(Refused refusal, Framework policy) {
+    if (refusal.notFound()) {
+      to.println(
+          "Your file is for the partnership “"
+              + policy.partnership()
+              + "”. Check its line “partnership”, and that your token is of somebody who runs"
+              + " that one.");
+    }
+    return PolicyCommand.AGAINST;
   }
 
   /** Tries a policy on the cases that run. No draft comes of it. */
@@ -101,7 +124,7 @@ final class PolicyService {
       tell(tried);
       return PolicyCommand.FINE;
     } catch (Refused e) {
-      return PolicyCommand.AGAINST;
+      return refused(e, sound.get());
     }
   }
 
@@ -116,7 +139,8 @@ final class PolicyService {
           StreamSupport.stream(change.path("cases").spliterator(), false)
               .map(one -> one.path("reference").asText())
               .collect(Collectors.joining(", "));
-      to.println("  " + change.path("says").asText() + ": " + cases);
+      String overdue = change.path("overdue").asBoolean() ? ", and is overdue by that" : "";
+      to.println("  " + change.path("says").asText() + overdue + ": " + cases);
     }
     for (JsonNode staying : tried.path("staying")) {
       to.println("  Cannot go by it now: " + staying.path("says").asText());

@@ -24,6 +24,7 @@ final class ServiceRequests {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int NOT_SIGNED_IN = 401;
+  private static final int NOT_FOUND = 404;
   private static final int TOO_MANY = 429;
   private static final int FAILED = 500;
   private static final Set<Integer> AWAY = Set.of(502, 503, 504);
@@ -41,8 +42,15 @@ final class ServiceRequests {
   static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    Refused() {
+    private final int status;
+
+    Refused(int status) {
       super("refused", null, false, false);
+      this.status = status;
+    }
+
+    boolean notFound() {
+      return status == NOT_FOUND;
     }
   }
 
@@ -66,7 +74,7 @@ final class ServiceRequests {
       if (said.path("reasons").findValuesAsText("field").contains("undoes")) {
         to.println("To undo it on purpose, add --undo.");
       }
-      throw new Refused();
+      throw new Refused(answer.statusCode());
     }
     return said;
   }

@@ -86,6 +86,7 @@ class UnansweredTest {
         "200 | <h1>Welcome</h1> | 2 | is no Candour service",
         "401 | " + PROBLEM + " | 2 | The service does not take your token",
         "500 | " + PROBLEM + " | 2 | It was refused. So it is.",
+        "404 | " + PROBLEM + " | 1 | Your file is for the partnership “fenmoor”. Check its line",
         "403 | " + PROBLEM + " | 1 | It was refused. So it is."
       })
   void says_what_came_instead(int answers, String with, int code, String says) throws IOException {
@@ -101,6 +102,25 @@ class UnansweredTest {
     body = body.replace('\'', '"');
     assertEquals(PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), said);
     assertTrue(said.startsWith("Version 4 waits") && said.contains("\nNobody is left."), said);
+  }
+
+  @Test
+  void says_of_a_trial_what_becomes_overdue() throws IOException {
+    body =
+        """
+        {"state": "done", "done": 2, "changes": [
+          {"says": "It is due earlier", "overdue": true, "cases": [{"reference": "FE-1"}]},
+          {"says": "It is due earlier", "overdue": false, "cases": [{"reference": "FE-2"}]}]}
+        """;
+    assertEquals(PolicyCommand.FINE, tried(here(), "a.b.c"), said);
+    assertTrue(said.contains("It is due earlier, and is overdue by that: FE-1"), said);
+    assertTrue(said.contains("It is due earlier: FE-2"), said);
+  }
+
+  @Test
+  void says_how_a_day_is_written() throws IOException {
+    assertEquals(PolicyCommand.UNDONE, run(here(), "a.b.c", "propose", "--from", "1/4/2027"), said);
+    assertTrue(said.startsWith("“1/4/2027” is no day. Write --from with"), said);
   }
 
   @Test
