@@ -237,7 +237,9 @@ class MovedPartnershipTest {
         "what this release does not know of “person”: [mood]",
         bent("rows/person.jsonl", text -> text.replace("{", "{\"mood\":\"x\","), true));
     refused("rows that this release does not know", bent("rows/moods.jsonl", text -> "", true));
-    refused("cannot be read as a zip file", Files.writeString(file.resolveSibling("x.zip"), "x"));
+    refused(
+        "cannot be read as a zip file. Check that",
+        Files.writeString(file.resolveSibling("x.zip"), "x"));
   }
 
   /** The same file with one of its files changed. */

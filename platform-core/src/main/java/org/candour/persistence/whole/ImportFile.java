@@ -35,7 +35,11 @@ final class ImportFile implements AutoCloseable {
     try {
       return new ImportFile(new ZipFile(file.toFile(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new CannotImport(file + " cannot be read as a zip file: " + e.getMessage(), e);
+      throw new CannotImport(
+          file
+              + " cannot be read as a zip file. Check that it is there, that you may open it, and"
+              + " that all of it was copied.",
+          e);
     }
   }
 
