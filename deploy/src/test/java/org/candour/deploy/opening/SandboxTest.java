@@ -21,7 +21,6 @@ import org.candour.casework.meetings.ComingRound;
 import org.candour.casework.people.FirstPeople;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.Policies;
 import org.candour.casework.store.opening.ClosingRow;
@@ -226,7 +225,7 @@ class SandboxTest {
     close("kent", 1, true);
     Outcome<PartnershipId> begun = sandboxing().begin(hannah("kent"));
     close("kent", 2, false);
-    assertEquals(new Outcome.Refused<PartnershipId>(List.of(CommandRunner.CLOSED)), begun);
+    assertEquals(new Outcome.Refused<PartnershipId>(List.of(Caller.CLOSED)), begun);
   }
 
   private static void close(String partnership, int number, boolean closed) {

@@ -8,6 +8,7 @@ import org.candour.body.appointment.Appointment;
 import org.candour.casework.command.Who;
 import org.candour.engine.ruling.Authority;
 import org.candour.framework.Framework;
+import org.candour.rule.Reason;
 
 /**
  * Where somebody stands in one partnership today.
@@ -27,6 +28,10 @@ public record Caller(
     boolean scrutinises,
     Framework framework,
     boolean closed) {
+  /** What whoever wants to write in a partnership that is closed is told. */
+  public static final Reason CLOSED =
+      Reason.authority("This partnership is closed. You can read everything, and add nothing.")
+          .toMend("Whoever runs the service can open it again.");
 
   /** In a partnership that is open. */
   public Caller(

@@ -32,11 +32,6 @@ public final class CommandRunner {
   /** What is not found when a case or its partnership does not open. */
   private static final Set<String> NOT_OPENED = Set.of("case", "partnership");
 
-  /** What whoever wants to write in a partnership that is closed is told. */
-  public static final Reason CLOSED =
-      Reason.authority("This partnership is closed. You can read everything, and add nothing.")
-          .toMend("Whoever runs the service can open it again.");
-
   private final Store store;
   private final Policies policies;
   private final InstantSource clock;
@@ -157,7 +152,7 @@ public final class CommandRunner {
         Caller.of(who, data, now)
             .orElseThrow(() -> new Undone(new Outcome.NotFound<T>("partnership")));
     if (data.closed()) {
-      throw new Undone(new Outcome.Refused<T>(List.of(CLOSED)));
+      throw new Undone(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
     }
     Written<T> written = carryOut(new Request(caller, data, tx, now), terms, subject, work);
     terms.key().ifPresent(key -> keep(who, command, key, tx, hash, written.where(), now));
@@ -233,7 +228,7 @@ public final class CommandRunner {
 
   /** The record of a partnership that is closed does not grow, by what was refused either. */
   private static boolean isClosed(Outcome<?> outcome) {
-    return outcome instanceof Outcome.Refused<?> it && it.reasons().contains(CLOSED);
+    return outcome instanceof Outcome.Refused<?> it && it.reasons().contains(Caller.CLOSED);
   }
 
   /** The case in which something was to be written: of an agenda, the one to be put on it. */

@@ -22,7 +22,6 @@ import org.candour.casework.people.FirstPeople;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Clocks;
-import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.store.PersonRow;
@@ -129,7 +128,7 @@ public class Sandboxing {
       return new Outcome.NotFound<>("sandbox");
     }
     if (caller.closed()) {
-      return new Outcome.Refused<>(List.of(CommandRunner.CLOSED));
+      return new Outcome.Refused<>(List.of(Caller.CLOSED));
     }
     Optional<Tried> tried = wanted.get();
     if (tried.isEmpty()) {

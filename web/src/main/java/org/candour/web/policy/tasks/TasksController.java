@@ -19,7 +19,6 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.opening.LeftToThem;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.CommandRunner;
 import org.candour.config.plain.PlainPolicy;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -93,7 +92,7 @@ public class TasksController {
               show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
     }
     if (caller.closed()) {
-      return show(422, caller, "", List.of(FieldError.of(CommandRunner.CLOSED, "")));
+      return show(422, caller, "", List.of(FieldError.of(Caller.CLOSED, "")));
     }
     question.ifPresent(one -> casework.left().leave(caller.who(), one.sentence()));
     return Pages.goTo(here(), Done.LEFT_AS_IS);
