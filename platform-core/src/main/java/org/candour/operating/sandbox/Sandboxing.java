@@ -124,8 +124,11 @@ public class Sandboxing {
 
   private Outcome<PartnershipId> begin(Caller caller, Supplier<Optional<Tried>> wanted) {
     PartnershipId p = caller.who().partnership();
-    if (!caller.runs() || caller.closed() || SandboxId.is(p)) {
+    if (!caller.runs() || SandboxId.is(p)) {
       return new Outcome.NotFound<>("sandbox");
+    }
+    if (caller.closed()) {
+      return new Outcome.Refused<>(List.of(Caller.CLOSED));
     }
     Optional<Tried> tried = wanted.get();
     if (tried.isEmpty()) {

@@ -91,6 +91,9 @@ public class TasksController {
           (status, reasons) ->
               show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
     }
+    if (caller.closed()) {
+      return show(422, caller, "", List.of(FieldError.of(Caller.CLOSED, "")));
+    }
     question.ifPresent(one -> casework.left().leave(caller.who(), one.sentence()));
     return Pages.goTo(here(), Done.LEFT_AS_IS);
   }
