@@ -86,19 +86,19 @@ public record Framework(
     Set<String> approving,
     ReminderLadder reminders) {
   public Framework {
-    words = Parts.of(words);
-    agencies = Parts.of(agencies);
-    posts = Parts.of(posts);
-    bodies = Parts.of(bodies);
-    facts = Parts.of(facts);
-    reviews = Parts.of(reviews);
-    ladders = Parts.of(ladders);
-    rules = Parts.of(rules);
-    appointmentAsks = Parts.of(appointmentAsks);
-    duties = Parts.of(duties);
-    occasions = Parts.of(occasions);
-    papers = Parts.of(papers);
-    tags = Parts.of(tags);
+    words = PartsById.of(words);
+    agencies = PartsById.of(agencies);
+    posts = PartsById.of(posts);
+    bodies = PartsById.of(bodies);
+    facts = PartsById.of(facts);
+    reviews = PartsById.of(reviews);
+    ladders = PartsById.of(ladders);
+    rules = PartsById.of(rules);
+    appointmentAsks = PartsById.of(appointmentAsks);
+    duties = PartsById.of(duties);
+    occasions = PartsById.of(occasions);
+    papers = PartsById.of(papers);
+    tags = PartsById.of(tags);
     beside = List.copyOf(beside);
     approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
   }
@@ -249,7 +249,7 @@ public record Framework(
   public Set<String> calendarsRead() {
     Set<String> all = new HashSet<>(calendarsRead(ofCase.stream()));
     all.addAll(
-        Parts.of(reviews).derived("calendars", () -> calendarsRead(reviews.values().stream())));
+        PartsById.of(reviews).derived("calendars", () -> calendarsRead(reviews.values().stream())));
     return all;
   }
 
@@ -275,7 +275,7 @@ public record Framework(
         .or(
             () ->
                 Optional.ofNullable(
-                    Parts.of(reviews).derived("questions", this::ofReviews).get(id)))
+                    PartsById.of(reviews).derived("questions", this::ofReviews).get(id)))
         .or(
             () ->
                 ofCase.stream()
@@ -297,7 +297,7 @@ public record Framework(
 
   /** What owners need to know to say who may act for them. */
   public Owner.Seats seats(Appointments appointments, Facts facts) {
-    Map<String, Body> plain = Parts.of(bodies).derived("plain", this::plainBodies);
+    Map<String, Body> plain = PartsById.of(bodies).derived("plain", this::plainBodies);
     return new Owner.Seats(register(), plain, appointments, facts, scrutinising());
   }
 
@@ -313,12 +313,12 @@ public record Framework(
 
   /** The ids of the posts that run the partnership, in its order. */
   public Set<String> running() {
-    return Parts.of(posts).derived("running", () -> posts(Post::runs));
+    return PartsById.of(posts).derived("running", () -> posts(Post::runs));
   }
 
   /** The ids of the posts that scrutinise it, in its order. */
   public Set<String> scrutinising() {
-    return Parts.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
+    return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
   }
 
   private Set<String> posts(Predicate<Post> which) {

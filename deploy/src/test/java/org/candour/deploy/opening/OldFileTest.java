@@ -15,6 +15,7 @@ import org.candour.casework.policy.DraftView;
 import org.candour.casework.policy.OlderText;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.store.policy.PolicyText;
+import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +110,18 @@ class OldFileTest {
 
   private static Command.ProposeText proposed(String text, boolean undoes) {
     return new Command.ProposeText(text, Optional.empty(), FEBRUARY, "Another name.", undoes);
+  }
+
+  @Test
+  void does_not_tell_whoever_approves_what_an_earlier_version_changed() {
+    PolicyOffice office = PolicyOffice.begun(own, "midfile");
+    String file = office.begun(office.inForce()).policy().text();
+    String old = OwnDatabase.TEXTS.framework(Octets.utf8(file)).changes();
+    Command.ProposeText proposed =
+        new Command.ProposeText(file.replace(SCHOOLS, "All schools"), Optional.empty(), FEBRUARY, old, false);
+    String sent = done(office.version(ANN, proposed)).policy().orElseThrow().text();
+    String says = OwnDatabase.TEXTS.framework(Octets.utf8(sent)).changes();
+    assertTrue(says.startsWith("Changes in “"), says);
   }
 
   @Test

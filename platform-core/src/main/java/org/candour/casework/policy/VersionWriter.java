@@ -30,6 +30,7 @@ import org.candour.journal.Happening;
 import org.candour.journal.Happening.PolicyReturned;
 import org.candour.proof.Octets;
 import org.candour.rule.Reason;
+import org.candour.rule.Sentence;
 import org.candour.rule.Rule;
 import org.candour.tenancy.PersonId;
 
@@ -159,7 +160,24 @@ record VersionWriter(DraftDesk desk, Change change) {
           Reason.integrity("text", "This text says the same as version " + draft.basedOn() + ".")
               .toMend("Change a sentence of it first."));
     }
-    return sent(draft, it.from(), it.summary());
+    return sent(draft, it.from(), ownSummary(draft, it.summary()));
+  }
+
+  /** A file often still says what an earlier version changed. Whoever approves must not read that. */
+  private String ownSummary(DraftRow draft, String given) {
+    boolean old =
+        desk.request().data().history().versions().stream()
+            .anyMatch(earlier -> earlier.changes().strip().equals(given.strip()));
+    if (!old) {
+      return given;
+    }
+    String base = desk.published(desk.base(draft)).map(PolicyText::text).orElse("");
+    List<String> chapters =
+        desk.texts().changed(base, desk.newest(draft).text()).stream()
+            .map(sentence -> "“" + sentence.chapter() + "”")
+            .distinct()
+            .toList();
+    return chapters.isEmpty() ? "No sentence is changed." : "Changes in " + Sentence.and(chapters) + ".";
   }
 
   private int sent(DraftRow draft, LocalDate from, String summary) {

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * The parts of one kind of a framework, by id and in its order. They never change, so what follows
  * from them alone is worked out once: every case asks for it again.
  */
-final class Parts<T> extends AbstractMap<String, T> {
+final class PartsById<T> extends AbstractMap<String, T> {
   private final Map<String, T> byId;
   private final List<T> inOrder;
   private final Map<String, Object> derived = new ConcurrentHashMap<>();
 
-  private Parts(Map<String, T> parts) {
+  private PartsById(Map<String, T> parts) {
     this.byId = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     this.inOrder = List.copyOf(byId.values());
   }
 
-  static <T> Parts<T> of(Map<String, T> parts) {
-    return parts instanceof Parts<T> already ? already : new Parts<>(parts);
+  static <T> PartsById<T> of(Map<String, T> parts) {
+    return parts instanceof PartsById<T> already ? already : new PartsById<>(parts);
   }
 
   /** What follows from these parts and nothing else, under a name that stands for it alone. */
