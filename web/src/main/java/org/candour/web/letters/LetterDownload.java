@@ -17,7 +17,8 @@ import org.candour.edge.LetterAnswer;
 import org.candour.web.shared.PageCallers;
 
 /** A letter as a Word document. No page, so no controller. */
-@Path("p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: panel|agency|referrer}")
+@Path(
+    "p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: national|agency|referrer}")
 @RequestScoped
 public class LetterDownload {
   @Inject Casework casework;

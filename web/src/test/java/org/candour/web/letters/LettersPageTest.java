@@ -2,6 +2,7 @@ package org.candour.web.letters;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import jakarta.ws.rs.Path;
 import java.util.List;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.letters.Addressee;
@@ -13,9 +14,18 @@ import org.candour.web.Scenes;
 import org.candour.web.cases.CaseHead;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The page of letters")
 class LettersPageTest {
+
+  @ParameterizedTest
+  @EnumSource(LetterKind.class)
+  void has_an_address_for_each_kind(LetterKind kind) {
+    String path = LetterDownload.class.getAnnotation(Path.class).value();
+    assertTrue(kind.code().matches(path.replaceAll(".*\\{letter: (.*)}", "$1")), path);
+  }
 
   @Test
   void leads_to_one_for_each_to_whom_it_can_go() {
