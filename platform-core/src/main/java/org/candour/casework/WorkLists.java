@@ -294,7 +294,7 @@ record WorkLists(Request request) {
                     m.body(),
                     request.bodyName(m.body()),
                     m.meeting(),
-                    new At(m.startsAt()),
+                    m.starts(),
                     m.items(),
                     request.data().calendar().closed(Civil.dayOf(m.startsAt()))))
         .toList();

@@ -22,6 +22,7 @@ import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
 import org.candour.rule.Reason;
 import org.candour.time.At;
+import org.candour.time.On;
 import org.candour.time.When;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,16 @@ class MovedMeetingTest {
     assertEquals(LATER, moved.standing().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
     assertEquals(List.of(LATER), planned.listed());
+  }
+
+  @Test
+  void to_a_day_without_an_hour_is_not_listed_for_midnight(TestStore db) {
+    Planned planned = Planned.on(db);
+    On day = new On(LATER.day());
+
+    done(planned.says("inspector", Terms.now(), new Command.MoveMeeting(day)));
+
+    assertEquals(List.of(day), planned.listed());
   }
 
   @Test

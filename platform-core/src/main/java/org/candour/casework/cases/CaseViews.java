@@ -21,7 +21,6 @@ import org.candour.framework.Framework;
 import org.candour.journal.Entry;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
 import org.candour.time.Civil;
 
 /** Puts together what a person sees of a case. */
@@ -130,7 +129,7 @@ public record CaseViews(Request request) {
         it.item().item(),
         it.item().review().orElse(""),
         it.item().step().orElse(""),
-        new At(it.meeting().startsAt()),
+        it.meeting().starts(),
         request.data().calendar().closed(Civil.dayOf(it.meeting().startsAt())));
   }
 

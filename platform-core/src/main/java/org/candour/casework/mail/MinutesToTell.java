@@ -6,7 +6,6 @@ import org.candour.body.Body;
 import org.candour.casework.mail.WrittenMail.Line;
 import org.candour.casework.store.MeetingRow;
 import org.candour.casework.store.mail.OutboxRow;
-import org.candour.time.At;
 import org.candour.time.Civil;
 
 /** What somebody is told of minutes that wait for them. */
@@ -43,9 +42,7 @@ public record MinutesToTell(Telling telling) {
   private Line line(MeetingRow meeting) {
     return new Line(
         "Minutes of the " + name(meeting.body()),
-        "Meeting on "
-            + new At(meeting.startsAt()).words()
-            + ". Read them, and confirm or change them.",
+        "Meeting on " + meeting.starts().words() + ". Read them, and confirm or change them.",
         List.of("meetings", meeting.body(), meeting.meeting(), "minutes"));
   }
 }

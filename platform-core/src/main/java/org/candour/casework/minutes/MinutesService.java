@@ -12,7 +12,6 @@ import org.candour.casework.request.Request;
 import org.candour.casework.request.Undone;
 import org.candour.casework.store.MeetingRow;
 import org.candour.casework.store.ReadKind;
-import org.candour.time.At;
 
 /** The minutes of meetings. */
 public record MinutesService(CommandRunner runner, QueryRunner queries) {
@@ -45,7 +44,7 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         row.body(),
         request.bodyName(row.body()),
         row.meeting(),
-        new At(row.startsAt()),
+        row.starts(),
         new MinutesViews(request, row.body(), row.meeting()).standing().waiting().isEmpty());
   }
 

@@ -15,7 +15,6 @@ import org.candour.casework.store.StoredEntry;
 import org.candour.framework.Framework;
 import org.candour.rule.Rule;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.At;
 import org.candour.time.Civil;
 
 /**
@@ -88,7 +87,7 @@ record Refusals(Request request) {
         row.body(),
         request.bodyName(row.body()),
         row.meeting(),
-        new At(row.startsAt()),
+        row.starts(),
         row.items(),
         request.data().calendar().closed(Civil.dayOf(row.startsAt())));
   }
