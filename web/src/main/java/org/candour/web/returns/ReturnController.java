@@ -185,6 +185,14 @@ public class ReturnController {
       FieldError choose = FieldError.input(ReturnForm.OPTION, "Choose how your agency answers");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
+    if (filled.tellsNothing() && files(who, filled.view().at()).isEmpty()) {
+      FieldError empty =
+          FieldError.input(
+              "",
+              "Nothing is written or attached yet. Write what your agency knows or attach a file,"
+                  + " or choose an answer under “Is there nothing to tell?”");
+      return show(REFUSED, who, filled.view(), filled.said(), List.of(empty), null);
+    }
     return carryOut(who, filled, filled.send(), Done.RETURN_SENT);
   }
 
@@ -217,18 +225,18 @@ public class ReturnController {
       Submitted said,
       List<FieldError> wrong,
       @Nullable String done) {
-    FilesView files =
-        attachments.list(who, new Where.InCase(reference)).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "returns/return.vm",
         CaseHead.below(view.inCase(), "Answer for " + view.agencyName())
             .failing(!wrong.isEmpty())
             .saying(Done.words(done)),
-        ReturnPage.of(view, files(files, view.at()), said, wrong, casework.now()));
+        ReturnPage.of(view, files(who, view.at()), said, wrong, casework.now()));
   }
 
-  private static List<FileView> files(FilesView all, ReturnAt at) {
+  private List<FileView> files(Who who, ReturnAt at) {
+    FilesView all =
+        attachments.list(who, new Where.InCase(reference)).orElseThrow(NotFoundException::new);
     return all.files().stream()
         .filter(file -> file.of().equals(Optional.of(new StepOf(at.review(), at.step()))))
         .filter(file -> file.agency().equals(Optional.of(at.agency())))

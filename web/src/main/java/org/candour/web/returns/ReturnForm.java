@@ -113,8 +113,30 @@ record ReturnForm(ReturnView view, Submitted said) {
                 view.at().review(), view.at().step(), view.at().agency(), changes, view.seen()));
   }
 
-  /** To send all of it, of which only what belongs to the chosen answer goes. */
+  /** To send all of it. */
   Command.OnReturn send() {
+    return answer(option(), toSend());
+  }
+
+  /**
+   * Whether it would say that there is something to tell, and tell nothing. Where an answer is
+   * compulsory, that question says so itself.
+   */
+  boolean tellsNothing() {
+    return options().size() == 1
+        && view.duty().answers().stream().anyMatch(this::atOnce)
+        && !view.asks().isEmpty()
+        && view.asks().stream().allMatch(ask -> ask.rule().isEmpty())
+        && toSend().values().stream().allMatch(ReturnForm::blank);
+  }
+
+  private static boolean blank(Value value) {
+    return (value.open() instanceof Value.Text text && text.text().isBlank())
+        || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
+  }
+
+  /** Only what belongs to the chosen answer goes. */
+  private Map<String, Value> toSend() {
     Map<String, Value> all = new HashMap<>(view.answers());
     all.putAll(changes());
     String chosen = option().orElse("");
@@ -128,7 +150,7 @@ record ReturnForm(ReturnView view, Submitted said) {
                                 ask.field().id().equals(one.getKey())
                                     && (ask.onlyFor().isEmpty()
                                         || ask.onlyFor().contains(chosen))));
-    return answer(option(), all);
+    return all;
   }
 
   /** To ask a colleague to agree, once what was changed is saved. */

@@ -84,8 +84,12 @@ public record ReturnPage(
   public record ChronologyLine(
       String heading, String label, String hint, String says, String error) {}
 
-  /** A file of theirs. */
-  public record FileLine(String name, String href, String by) {}
+  /**
+   * A file of theirs.
+   *
+   * @param takeOut where whoever attached it withdraws it; empty for others
+   */
+  public record FileLine(String name, String href, String by, String takeOut) {}
 
   static ReturnPage of(
       ReturnView view, List<FileView> files, Submitted said, List<FieldError> wrong, Instant now) {
@@ -125,12 +129,22 @@ public record ReturnPage(
                         file.state() == FileView.State.OPENS
                             ? address + Addresses.of("files", file.id())
                             : "",
-                        file.by()))
+                        file.by(),
+                        takeOut(view, file, address)))
             .toList(),
         view.sent().map(ReturnPage::sent).orElse(""),
         view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
+  }
+
+  private static String takeOut(ReturnView view, FileView file, String address) {
+    boolean own =
+        view.inCase().history().stream()
+            .filter(entry -> entry.place() == file.place())
+            .anyMatch(
+                entry -> entry.stamp().by().person().equals(view.inCase().caller().who().person()));
+    return own ? address + "/history/" + file.place() + "/correct?field=withdrawn" : "";
   }
 
   /** Where an agency answers. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.files.FileView;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.returns.ReturnView.Saved;
@@ -20,6 +21,8 @@ import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepStanding;
 import org.candour.form.Ask;
 import org.candour.form.FieldKind;
+import org.candour.journal.AttachedFile;
+import org.candour.journal.Entry;
 import org.candour.pathway.Owner;
 import org.candour.web.Render;
 import org.candour.web.Scenes;
@@ -134,6 +137,50 @@ class ReturnPagesTest {
     assertFalse(mine.seenAll());
     assertTrue(mine.overtaken().get(0).reason().says().startsWith("Sam Field changed"));
     assertTrue(render(now, mine.said(), mine.overtaken()).contains("Never seen.</textarea>"));
+  }
+
+  @Test
+  void know_an_answer_in_which_nothing_is_written() {
+    CaseView view =
+        asking()
+            .map(its -> its.goOn().view())
+            .filter(its -> new ReturnForm(of(its), Submitted.nothing()).tellsNothing())
+            .findFirst()
+            .orElseThrow();
+    String field = narrative(of(view)).field().id();
+    assertTrue(new ReturnForm(of(view), sent("answer-" + field, " ")).tellsNothing());
+    assertFalse(new ReturnForm(of(view), sent("answer-" + field, "Seen.")).tellsNothing());
+  }
+
+  @Test
+  void let_whoever_attached_a_file_take_it_out() {
+    CaseView view = asking().findFirst().orElseThrow().goOn().view();
+    List<FileView> files = view.history().stream().map(entry -> file(entry.place())).toList();
+    String html =
+        Render.page(
+            "returns/return.vm",
+            CaseHead.below(view, "Answer"),
+            ReturnPage.of(of(view), files, Submitted.nothing(), List.of(), Scenes.NOW));
+    assertTrue(html.contains("Take it out"), html);
+    for (Entry entry : view.history()) {
+      assertEquals(
+          entry.stamp().by().person().equals(view.caller().who().person()),
+          html.contains("/history/" + entry.place() + "/correct?field=withdrawn"));
+    }
+  }
+
+  private static FileView file(long place) {
+    return new FileView(
+        place,
+        new AttachedFile("a".repeat(26), "text/plain", 1, "0".repeat(64), Optional.empty()),
+        Optional.empty(),
+        Optional.of("police"),
+        "Notes.txt",
+        "",
+        "Sam Field",
+        Scenes.NOW,
+        FileView.State.OPENS,
+        List.of());
   }
 
   private static boolean asks(CaseView view) {
