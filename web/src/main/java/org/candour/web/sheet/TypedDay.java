@@ -32,7 +32,8 @@ record TypedDay(Optional<Value> value, String beside, String wrong) {
               + "[ -]+(.+)");
   private static final Pattern WEEKDAY =
       Pattern.compile("(?:mon|tues?|wed(?:nes)?|thur?s?|fri|sat(?:ur)?|sun)(?:day)?[,. ]+(?=\\d)");
-  private static final Pattern ISO = Pattern.compile("(\\d{4})-(\\d{2})-(\\d{2})(?:[t ]+(.+))?");
+  private static final Pattern ISO =
+      Pattern.compile("(\\d{4})[-/.](\\d{2})[-/.](\\d{2})(?:[t ]+(.+))?");
   private static final Pattern DAY =
       Pattern.compile(
           "(\\d{1,2})(?:st|nd|rd|th)?(?: of)?(?:[-/. ]+(?=\\d)|[-/."

@@ -97,6 +97,7 @@ class ReadChronologyTest {
           14-Sept-2025      | 14 September 2025
           January 14, 2026  | 14 January 2026
           2026-01-14        | 14 January 2026
+          2026/01/14        | 14 January 2026
           3/4/98            | 3 April 1998
           03/2025           | March 2025
           Mar 2025          | March 2025
