@@ -57,7 +57,7 @@ public class SentFiles {
       FieldError.input(
           FILES,
           "Together these files are larger than 4 GB. Attach fewer at once. If it is one file,"
-              + " split it into parts");
+              + " split it into parts no larger than this page allows for a file");
 
   @Inject Attachments attachments;
   @Inject Templates templates;
