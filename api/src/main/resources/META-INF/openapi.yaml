@@ -1096,6 +1096,35 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/referred-before:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: findReferredBefore
+      tags: [cases]
+      summary: Whether the same person seems to have been referred before
+      description: >
+        Send the facts of a referral before you make it. It finds cases about somebody of that name and no other day of
+        birth, among those that open for the caller. Nothing is stored. Takes at most 256 kB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ToRefer" }
+            example: { facts: { subject-name: "Zoe O'Brien" } }
+      responses:
+        "200":
+          description: Those cases; none where the facts name nobody.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/FoundCases" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/work:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1916,6 +1945,38 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/packs/{number}/notes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+    post:
+      operationId: keepNoteOnPackOfReview
+      tags: [cases]
+      summary: Keep a note of one's own on a part of a pack
+      description: >
+        Nobody else reads it. It is refused on a part that is not shown to the caller, or that is of no case. That the pack
+        was opened is recorded. Takes at most 128 kB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PackNote" }
+            example: { part: 2, text: Ask about the second visit. }
+      responses:
+        "200":
+          description: The pack, with the note.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Pack" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/packs/{number}/pdf:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -2229,6 +2290,24 @@ paths:
           content:
             "*/*":
               schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/agency-mails:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listAgencyMails
+      tags: [cases]
+      summary: When each agency last got a mail about what the case asks of it
+      description: For the business unit. A reminder by hand is an entry of the journal, `agencies-asked`.
+      responses:
+        "200":
+          description: One for each step and agency about which a mail has gone.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyMails" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
@@ -2794,6 +2873,38 @@ paths:
               schema: { $ref: "#/components/schemas/Pack" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/{number}/notes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+    post:
+      operationId: keepNoteOnPackOfMeeting
+      tags: [meetings]
+      summary: Keep a note of one's own on a part of a pack
+      description: >
+        Nobody else reads it. It is refused on a part that is not shown to the caller, or that is of no case. That the pack
+        was opened is recorded. Takes at most 128 kB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PackNote" }
+            example: { part: 2, text: Ask about the second visit. }
+      responses:
+        "200":
+          description: The pack, with the note.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Pack" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/{number}/pdf:
     parameters:
@@ -3596,6 +3707,21 @@ components:
       properties:
         agrees: { type: boolean, default: false }
         reason: { type: string, maxLength: 20000, description: "Why not, where the caller does not agree." }
+    AgencyMails:
+      type: object
+      required: [mails]
+      additionalProperties: false
+      properties:
+        mails: { type: array, items: { $ref: "#/components/schemas/AgencyMail" } }
+    AgencyMail:
+      type: object
+      required: [review, step, agency, last]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        step: { type: string }
+        agency: { type: string }
+        last: { type: string, format: date-time }
     Notices:
       type: object
       required: [notices]
@@ -4647,6 +4773,11 @@ components:
       additionalProperties: false
       properties:
         text: { type: string, description: "A reference as people write it, a name, or words of what was written, with accents or not." }
+    ToRefer:
+      type: object
+      additionalProperties: false
+      properties:
+        facts: { $ref: "#/components/schemas/AnswerMap" }
     FoundCases:
       type: object
       required: [cases]
@@ -6140,6 +6271,13 @@ components:
         pages: { type: integer, description: 0 while it is being made. }
         pdf: { $ref: "#/components/schemas/PackFile" }
         parts: { type: array, items: { $ref: "#/components/schemas/PackPart" } }
+    PackNote:
+      type: object
+      required: [part]
+      additionalProperties: false
+      properties:
+        part: { type: integer, format: int32, minimum: 1, description: "Which of the pack's `parts`: 1 for the first." }
+        text: { type: string, maxLength: 10000, description: "It replaces the note before. Left out, that note is taken away." }
     PackFile:
       type: object
       description: How far the PDF is. Left out until somebody asks for it.

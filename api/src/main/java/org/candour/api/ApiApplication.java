@@ -19,6 +19,7 @@ import org.candour.api.cases.PaperResource;
 import org.candour.api.cases.PartnershipReadingsResource;
 import org.candour.api.cases.ReadingsResource;
 import org.candour.api.cases.ReferralFormsResource;
+import org.candour.api.cases.ReferredBeforeResource;
 import org.candour.api.cases.WorkResource;
 import org.candour.api.edge.DescriptionDate;
 import org.candour.api.edge.NoForms;
@@ -61,6 +62,7 @@ import org.candour.api.record.ExportResource;
 import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
 import org.candour.api.record.RefusalsResource;
+import org.candour.api.returns.AgencyMailsResource;
 import org.candour.api.returns.ReturnResource;
 import org.candour.api.sandbox.SandboxResource;
 import org.candour.api.scrutiny.ComparisonResource;
@@ -96,6 +98,8 @@ public class ApiApplication extends Application {
         ReferralFormsResource.class,
         NoticesResource.class,
         FindResource.class,
+        ReferredBeforeResource.class,
+        AgencyMailsResource.class,
         JournalResource.class,
         AccessResource.class,
         AccessRequestsResource.class,

@@ -71,6 +71,7 @@ import org.candour.api.problem.ReasonBody;
 import org.candour.api.problem.RuleBody;
 import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
+import org.candour.api.returns.AgencyMailsBody;
 import org.candour.api.returns.ReturnBody;
 import org.candour.api.returns.ReturnForms;
 import org.candour.api.scrutiny.ReviewsBody;
@@ -214,6 +215,8 @@ class SchemaTest {
           Map.entry("SentReturn", ReturnBody.SentBody.class),
           Map.entry("Files", FilesBody.class),
           Map.entry("AttachedFile", FileBody.class),
+          Map.entry("AgencyMails", AgencyMailsBody.class),
+          Map.entry("AgencyMail", AgencyMailsBody.LastMail.class),
           Map.entry("Packs", PacksBody.class),
           Map.entry("PackLine", PacksBody.PackLineBody.class),
           Map.entry("Pack", PackBody.class),

@@ -22,7 +22,11 @@ public record FoundCases(List<Row> cases) implements JsonBody {
       Optional<String> entry) {}
 
   static FoundCases of(Lists.Page<Lists.CaseRow> page) {
-    return new FoundCases(page.rows().stream().map(FoundCases::row).toList());
+    return of(page.rows());
+  }
+
+  static FoundCases of(List<Lists.CaseRow> rows) {
+    return new FoundCases(rows.stream().map(FoundCases::row).toList());
   }
 
   private static Row row(Lists.CaseRow row) {

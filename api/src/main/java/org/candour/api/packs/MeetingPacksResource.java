@@ -2,6 +2,7 @@ package org.candour.api.packs;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -13,9 +14,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.candour.api.edge.ApiCallers;
 import org.candour.api.edge.Settled;
+import org.candour.api.json.Form;
 import org.candour.api.problem.Stopped;
 import org.candour.casework.packs.PackDesk;
 import org.candour.casework.packs.PackOf;
+import org.candour.edge.AtMost;
 import org.candour.edge.PackAnswer;
 
 /** The packs of a meeting. */
@@ -64,6 +67,15 @@ public class MeetingPacksResource {
     return desk.view(callers.in(partnership), of(), number)
         .map(PackBody::of)
         .orElseThrow(Stopped::notFound);
+  }
+
+  /** Keep a note of one's own on one of its parts. */
+  @POST
+  @Path("{number}/notes")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @AtMost(PackNotes.LARGEST)
+  public PackBody note(@PathParam("number") int number, Form form) {
+    return PackNotes.keep(desk, callers.in(partnership), of(), number, form);
   }
 
   /** Ask for its file. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.candour.api.identity.TokenIssuer;
@@ -137,6 +138,37 @@ class ApiIT {
     int entries = team.get(journal, "Journal").body().path("entries").size();
     assertEquals(
         1, team.get(journal + "?since=" + (entries - 1), "Journal").body().path("entries").size());
+    what_the_pages_tell_around_a_referral();
+  }
+
+  private void what_the_pages_tell_around_a_referral() {
+    String facts = "{'facts': {'subject-name': 'Wren Quillfeather'}}";
+    assertEquals(0, team.post(MK + "/referred-before", facts).must(200).body().at("/cases").size());
+    String reference = refer();
+    String aCase = MK + "/cases/" + reference;
+    team.post(aCase + "/entries", facts.replace("{'facts'", "{'do': 'record-facts', 'facts'"))
+        .must(200);
+    JsonNode before = team.post(MK + "/referred-before", facts).must(200).body();
+    assertEquals(List.of(reference), before.findValuesAsText("reference"));
+    Client priya = as("priya-nair");
+    assertEquals(
+        0, priya.post(MK + "/referred-before", facts).must(200).body().at("/cases").size());
+
+    team.get(aCase + "/agency-mails", "AgencyMails");
+    scrutineer.get(aCase + "/agency-mails").must(404);
+
+    String packs = aCase + "/reviews/review-1/packs";
+    team.post(packs, "").must(201);
+    for (int n = 0; n < 90 && team.get(packs + "/1").body().path("pages").asInt() == 0; n++) {
+      LockSupport.parkNanos(1_000_000_000);
+    }
+    String notes = packs + "/1/notes";
+    JsonNode noted = team.post(notes, "{'part': 1, 'text': 'Ask why.'}").must(200).body();
+    assertEquals("Ask why.", noted.at("/parts/0/note").asText());
+    assertFalse(scrutineer.get(packs + "/1", "Pack").whole().body().contains("Ask why."));
+    assertFalse(team.post(notes, "{'part': 1}").must(200).whole().body().contains("Ask why."));
+    team.post(notes, "{'part': 99, 'text': 'Ask why.'}").must(422);
+    priya.post(notes, "{'part': 1, 'text': 'Ask why.'}").must(404);
   }
 
   @Test

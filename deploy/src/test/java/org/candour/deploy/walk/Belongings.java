@@ -178,6 +178,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("number", "1");
     packed(unit, aCase + "/reviews/" + all.get("review") + "/packs");
     packed(unit, meeting + "/packs");
+    all.put("keepNoteOnPack:part", "1");
     attached(unit, aCase); // so that a supplement can be made
     attached(unit, meeting);
     minutes(unit, meeting, all);

@@ -1,0 +1,30 @@
+package org.candour.api.returns;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.api.json.JsonBody;
+
+/** When agencies last got a mail about what a case asks of them. */
+public record AgencyMailsBody(List<LastMail> mails) implements JsonBody {
+  private static final Pattern OF_AGENCY = Pattern.compile("([^/]+)/([^/]+)/agency:([^/]+)");
+
+  /** The last one to one agency about one step. */
+  public record LastMail(String review, String step, String agency, Instant last) {}
+
+  /** Of all that was told, by its code, what an agency owes. */
+  static AgencyMailsBody of(Map<String, Instant> told) {
+    List<LastMail> mails = new ArrayList<>();
+    for (Map.Entry<String, Instant> one : new TreeMap<>(told).entrySet()) {
+      Matcher code = OF_AGENCY.matcher(one.getKey());
+      if (code.matches()) {
+        mails.add(new LastMail(code.group(1), code.group(2), code.group(3), one.getValue()));
+      }
+    }
+    return new AgencyMailsBody(mails);
+  }
+}
