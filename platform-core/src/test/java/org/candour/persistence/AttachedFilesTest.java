@@ -24,6 +24,7 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
+import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.files.Attachments;
@@ -36,6 +37,7 @@ import org.candour.casework.files.SentFile;
 import org.candour.casework.files.Vault;
 import org.candour.casework.files.Where;
 import org.candour.casework.request.Policies;
+import org.candour.criteria.Value;
 import org.candour.journal.StepOf;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
@@ -181,6 +183,31 @@ class AttachedFilesTest {
     assertEquals(
         "Say which agency the file is from.",
         says(ground.attach("officer", nobody, sent("notes.pdf", pdf(99)))));
+  }
+
+  @Test
+  void has_no_name_for_the_panel_once_it_is_taken_out_of_a_return(TestStore db) {
+    Ground ground = Ground.on(db);
+    Where police = new Where.InCase(ground.reference(), RETURNS, Optional.of("police"));
+    FileView file = done(ground.attach("manager", police, sent("wrong.pdf", pdf(99))));
+    Panel panel = ground.panel();
+    panel.onCase(
+        "manager",
+        ground.reference(),
+        new Command.Correct(file.place(), "withdrawn", new Value.YesNo(true)));
+    for (String person : List.of("manager", "scrutineer", "officer", "nurse")) {
+      boolean named =
+          panel
+              .casework()
+              .cases()
+              .view(panel.who(person), ground.reference())
+              .orElseThrow()
+              .history()
+              .stream()
+              .flatMap(entry -> entry.what().answers().values().stream())
+              .anyMatch(value -> value.open().words().contains("wrong.pdf"));
+      assertEquals(!person.equals("nurse"), named, person);
+    }
   }
 
   @Test

@@ -42,6 +42,7 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.printing.Passage;
 import org.candour.proof.Octets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -242,6 +243,19 @@ class PacksTest {
     assertTrue(read(ground, at).isEmpty());
     ground.seenBy("nurse", 1);
     assertTrue(read(ground, at).isPresent());
+  }
+
+  @Test
+  void tells_the_panel_of_a_return_that_was_taken_back_since(TestStore db) {
+    Ground ground = Ground.on(db);
+    ground.makes();
+    Panel later = ground.later(2).panel();
+    Command.OnReturn back = new Command.TakeBackReturn("review-1", "returns", "police");
+    done(
+        later.casework().returns().on(later.who("officer"), ground.reference(), back, Terms.now()));
+    assertEquals(
+        List.of(new Passage.Words("This was taken back after the pack was made.")),
+        ground.later(3).part("nurse", "Return what you hold").passages());
   }
 
   private static Optional<?> read(Ground ground, ReturnAt at) {

@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
+import org.candour.casework.command.Who;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.store.ReadKind;
@@ -144,6 +147,29 @@ class ReturnsTest {
     done(asked.takesBack("officer"));
     assertEquals(List.of("Called out twice."), asked.textsFor("sergeant"));
     assertTrue(asked.seenBy("officer").orElseThrow().sent().isEmpty());
+  }
+
+  @Test
+  void is_withheld_from_the_panel_once_taken_back(TestStore db) {
+    Asked asked = Asked.on(db);
+    done(asked.writes("officer", "Called out twice.", 0));
+    done(asked.sends("sergeant", "return", Map.of("note", 1)));
+    Instant sent = asked.panel().casework().now();
+    done(asked.takesBack("officer"));
+    for (String person : List.of("officer", "manager", "nurse")) {
+      Who who = asked.panel().who(person);
+      var cases = asked.panel().casework().cases();
+      for (Optional<CaseView> view :
+          List.of(cases.view(who, asked.reference()), cases.view(who, asked.reference(), sent))) {
+        boolean read =
+            view.orElseThrow().history().stream()
+                .flatMap(entry -> entry.what().answers().values().stream())
+                .anyMatch(value -> value.open().words().contains("Called out"));
+        assertEquals(!person.equals("nurse"), read, person);
+      }
+      int found = asked.panel().casework().lists().find(who, "Called out twice", 1).rows().size();
+      assertEquals(person.equals("nurse") ? 0 : 1, found, person);
+    }
   }
 
   @Test

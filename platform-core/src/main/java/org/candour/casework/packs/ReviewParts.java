@@ -62,7 +62,10 @@ record ReviewParts(AsMade of) {
   private Stream<PackedPart> answered(String step, Rule rule) {
     List<String> agencies = List.copyOf(of.view().framework().agencies().keySet());
     return Engine.drawn(of.view().history(), of.review(), drawnFrom(step, rule), of.made()).stream()
-        .filter(drawn -> !of.view().partly().contains(drawn.place()))
+        .filter( // of what was taken back, nothing but that is said
+            drawn ->
+                !of.view().partly().contains(drawn.place())
+                    || of.takenBack().contains(drawn.place()))
         .sorted(
             Comparator.comparing(
                 drawn -> drawn.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))

@@ -1,5 +1,6 @@
 package org.candour.engine.access;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.candour.engine.progress.ReviewRecord;
 import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepStanding;
 import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
 import org.candour.framework.Framework;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
@@ -148,14 +150,33 @@ final class WithheldAnswers {
   /** The places of entries of which answers are withheld, those that correct them among them. */
   Set<Long> places(List<Entry> journal) {
     Set<Long> places = new HashSet<>();
+    Set<Long> takenBack = takenBack();
     for (Entry entry : journal) {
       Happening what = entry.what();
       boolean corrects = ReviewRecord.aboutEntry(what).map(places::contains).orElse(false);
-      if (corrects || ((isHidden(what) || isLost(entry)) && !own(entry)) || notSent(entry)) {
+      boolean forOthers = isHidden(what) || isLost(entry) || takenBack.contains(entry.place());
+      if (corrects || (forOthers && !own(entry)) || notSent(entry)) {
         places.add(entry.place());
       }
     }
     return places;
+  }
+
+  /**
+   * Returns that were taken back, and files that were taken out of one: the panel is not to read
+   * them, not even in the case as it was known before.
+   */
+  private Set<Long> takenBack() {
+    return seesAll
+        ? Set.of()
+        : KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
+            .filter(known -> known.withdrawn() && isOfReturn(known.what()))
+            .map(KnownEntry::place)
+            .collect(Collectors.toSet());
+  }
+
+  private static boolean isOfReturn(Happening what) {
+    return (what instanceof StepDone || what instanceof FileAttached) && agencyOf(what).isPresent();
   }
 
   /**
