@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.criteria.Value;
 import org.candour.form.Chronology;
@@ -40,6 +41,10 @@ public record ReadChronology(
   /** What spreadsheets show for a formula that has no result. */
   private static final Pattern NO_RESULT =
       Pattern.compile("#(N/A|REF!|VALUE!|NAME\\?|DIV/0!|NUM!|NULL!)");
+
+  /** What is meant as a time on the clock. Words, such as “after school”, are a time too. */
+  private static final Pattern CLOCK =
+      Pattern.compile("(\\d{1,2})[:.](\\d{2})(:\\d{2})? ?([ap]m|h|hrs)?", Pattern.CASE_INSENSITIVE);
 
   /** A column of the file, as the spreadsheet calls it, and what it was taken for. */
   public record Column(String letter, String heading, String name) {}
@@ -161,6 +166,7 @@ public record ReadChronology(
         } else {
           value = text(field, typed);
         }
+        value.flatMap(its -> cannotBe(field, its)).ifPresent(why -> say(row, one.getKey(), why));
         value.ifPresent(its -> entry.put(field.id(), its));
         if (value.isEmpty() && one.getValue().needed()) {
           say(
@@ -181,6 +187,19 @@ public record ReadChronology(
         besideTheDay(beside, entry);
       }
       return entry;
+    }
+
+    /** A slip of the keys would put the entry in the wrong place of the merged chronology. */
+    private Optional<String> cannotBe(Field field, Value value) {
+      String said = "“" + value.words() + "”";
+      if (value.knownDay().filter(day -> day.first().isAfter(today)).isPresent()) {
+        return Optional.of(said + " is in the future. Write the date on which it happened");
+      }
+      Matcher clock = CLOCK.matcher(field.id().equals(Chronology.TIME) ? value.words() : "");
+      return clock.matches()
+              && (Integer.parseInt(clock.group(1)) > 23 || Integer.parseInt(clock.group(2)) > 59)
+          ? Optional.of(said + " is not a real time. Write a time from 00:00 to 23:59")
+          : Optional.empty();
     }
 
     /**

@@ -155,6 +155,24 @@ class ReadChronologyTest {
   }
 
   @Test
+  void takes_no_day_in_the_future_and_no_time_that_there_is_not() throws UnreadableList {
+    ReadChronology read =
+        read(
+            """
+            Date,Time,What happened
+            14/1/2062,,Seen
+            2062,,Seen
+            14/1/26,25:00,Seen
+            14/1/26,9.75 am,Seen
+            24/12/26,23:59,Seen
+            December 2026,after school,Seen
+            """);
+    assertEquals(
+        List.of("A2", "A3", "B4", "B5"),
+        read.wrong().stream().map(ReadChronology.Wrong::cell).toList());
+  }
+
+  @Test
   void comes_back_from_the_workbook_that_it_was_written_to() throws Exception {
     List<Map<String, Value>> entries = read(LIST).entries();
     assertEquals(entries, read(template(entries)).entries());
