@@ -194,7 +194,8 @@ public class Joining {
   /** Lets somebody in by a link: from now on they are the person it was made for. */
   public Invited join(String partnership, String secret, PersonId person) {
     if (operators.include(person)) {
-      return Invited.not(Standing.OPERATOR);
+      Invited link = find(partnership, secret); // only an open one “still works”
+      return link.standing() == Standing.OPEN ? Invited.not(Standing.OPERATOR) : link;
     }
     Optional<Invited> one =
         id(partnership)

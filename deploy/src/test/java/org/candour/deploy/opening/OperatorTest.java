@@ -166,6 +166,7 @@ class OperatorTest {
     assertEquals(Standing.OPERATOR, join(link, ROBIN, NOW));
     assertEquals(Standing.OPEN, join(link, JO, NOW));
     assertEquals(Standing.USED, join(link, new PersonId("eve"), NOW));
+    assertEquals(Standing.USED, join(link, ROBIN, NOW));
     Who eve = new Who(link.partnership(), new PersonId("eve"));
     assertEquals(Optional.empty(), casework().partnerships().standing(eve));
     assertInstanceOf(Outcome.NotFound.class, desk(NOW).linkAnew(link.partnership()));

@@ -124,7 +124,7 @@ public record AskedStep(
     String mail =
         Optional.ofNullable(told.get(code))
             .map(at -> "Last mail on " + Civil.words(Civil.dayOf(at)))
-            .orElse("No mail is known of");
+            .orElse("There is no record of a mail");
     return Stream.concat(
             reminded.map(at -> "Reminded on " + Civil.words(Civil.dayOf(at))).stream(),
             Stream.of(mail))

@@ -202,5 +202,9 @@ class ReturnPagesTest {
             List.of());
     String html = Render.page("returns/ask.vm", CaseHead.below(view, "Agencies"), page);
     assertTrue(html.contains("name=\"agencies\""), html);
+    AskedStep.of(view, review, List.of(), Map.of(), Scenes.NOW).stream()
+        .flatMap(step -> step.rows().stream())
+        .forEach(
+            row -> assertTrue(row.told().endsWith("There is no record of a mail."), row.told()));
   }
 }
