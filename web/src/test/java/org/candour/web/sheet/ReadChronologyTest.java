@@ -97,6 +97,7 @@ class ReadChronologyTest {
           14-Sept-2025      | 14 September 2025
           January 14, 2026  | 14 January 2026
           2026-01-14        | 14 January 2026
+          2026/01/14        | 14 January 2026
           3/4/98            | 3 April 1998
           03/2025           | March 2025
           Mar 2025          | March 2025
@@ -151,6 +152,24 @@ class ReadChronologyTest {
     assertTrue(read.wrong().get(1).says().startsWith("“What happened” is empty"));
     String longest = read.wrong().get(3).says();
     assertTrue(longest.endsWith("200 characters. Make it shorter"), longest);
+  }
+
+  @Test
+  void takes_no_day_in_the_future_and_no_time_that_there_is_not() throws UnreadableList {
+    ReadChronology read =
+        read(
+            """
+            Date,Time,What happened
+            14/1/2062,,Seen
+            2062,,Seen
+            14/1/26,25:00,Seen
+            14/1/26,9.75 am,Seen
+            24/12/26,23:59,Seen
+            December 2026,after school,Seen
+            """);
+    assertEquals(
+        List.of("A2", "A3", "B4", "B5"),
+        read.wrong().stream().map(ReadChronology.Wrong::cell).toList());
   }
 
   @Test
