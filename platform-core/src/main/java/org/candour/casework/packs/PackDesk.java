@@ -160,7 +160,7 @@ public class PackDesk {
     return found(who, of, number, PackViews::recorded);
   }
 
-  /** Asks for the PDF of what they may read, if there is none yet. */
+  /** Asks for the PDF of what they may read, if there is none yet. The answer is a reading too. */
   public Optional<PackView> ask(Who who, PackOf of, int number) {
     Optional<PackView> asked =
         found(
@@ -169,7 +169,7 @@ public class PackDesk {
             number,
             views -> {
               ask(views.request(), views.row(), views.readers());
-              return views.view();
+              return views.recorded();
             });
     errands.begin(who.partnership());
     return asked;
@@ -231,7 +231,7 @@ public class PackDesk {
                           PackViews.noteOn(part),
                           request.now(),
                           Octets.utf8(text.strip())));
-              return views.view();
+              return views.recorded();
             });
   }
 
