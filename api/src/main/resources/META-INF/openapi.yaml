@@ -5,8 +5,8 @@ info:
   description: |
     Safeguarding practice reviews for many partnerships, each by its own framework.
 
-    This is the description of 2026-12-23. A program that was written against it may say so with every
-    request, in the header `Candour-Description: 2026-12-23`. Codes that came later go only to programs
+    This is the description of 2026-12-25. A program that was written against it may say so with every
+    request, in the header `Candour-Description: 2026-12-25`. Codes that came later go only to programs
     that name a newer date. Others get the nearest code that they know.
 
     * The token says who asks; the address names the partnership; what the person may do there comes
@@ -40,6 +40,8 @@ tags:
     description: Exports and proofs that can be checked without this service, signed heads and keys.
   - name: people
     description: The people of a partnership, what they hold, and the partnership's own journal.
+  - name: retention
+    description: What is past the time for which the policy keeps it, holds, and erasing a whole record.
   - name: callbacks
     description: Programs that are told when a case changes.
   - name: policy
@@ -1432,6 +1434,137 @@ paths:
               schema: { $ref: "#/components/schemas/ReferralForms" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listRetention
+      tags: [retention]
+      summary: What is past its time, and what is on hold
+      description: For the business unit; 404 for others. Of cases, those that open for the caller.
+      responses:
+        "200":
+          description: Both.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RetentionList" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention/cases/{reference}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getRetentionOfCase
+      tags: [retention]
+      summary: How long a case is kept, its hold, and what erasing it would remove
+      description: For the business unit; 404 for others.
+      responses:
+        "200":
+          description: How it stands.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Retention" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention/cases/{reference}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: retainCase
+      tags: [retention]
+      summary: Put a case on hold, lift the hold, or erase it
+      description: "For the business unit. `do` says which. Takes at most 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/RetentionEntry" }
+            examples:
+              hold:
+                summary: Keep it for an inquiry
+                value: { do: place-hold, reason: The inquiry has asked for it. }
+              erase:
+                summary: Erase it for good
+                value: { do: erase-record, confirm: cannot be undone }
+      responses:
+        "200":
+          description: How it stands now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Retention" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention/bodies/{body}/meetings/{meeting}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: getRetentionOfMeeting
+      tags: [retention]
+      summary: How long a meeting is kept, its hold, and what erasing it would remove
+      description: For the business unit; 404 for others.
+      responses:
+        "200":
+          description: How it stands.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Retention" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention/bodies/{body}/meetings/{meeting}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    post:
+      operationId: retainMeeting
+      tags: [retention]
+      summary: Put a meeting on hold, lift the hold, or erase it
+      description: "For the business unit. `do` says which. Takes at most 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/RetentionEntry" }
+            examples:
+              hold:
+                summary: Keep it for an inquiry
+                value: { do: place-hold, reason: The inquiry has asked for it. }
+              erase:
+                summary: Erase it for good
+                value: { do: erase-record, confirm: cannot be undone }
+      responses:
+        "200":
+          description: How it stands now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Retention" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/callbacks:
     parameters:
@@ -3686,6 +3819,74 @@ components:
       additionalProperties: false
       properties:
         change: { type: string, maxLength: 200 }
+    RetentionList:
+      type: object
+      required: [set, past, more, held]
+      additionalProperties: false
+      properties:
+        set: { type: boolean, description: Whether the policy says how long anything is kept. }
+        past: { type: array, description: "What is past its time and not on hold, the longest past first.", items: { $ref: "#/components/schemas/KeptRecord" } }
+        more: { type: boolean, description: Whether more is past its time than the 100 that are listed. }
+        held: { type: array, description: "All that is on hold, past its time or not.", items: { $ref: "#/components/schemas/KeptRecord" } }
+    KeptRecord:
+      type: object
+      description: A case, with its `reference`, or a meeting, with `body` and `meeting`.
+      required: [title, counted]
+      additionalProperties: false
+      properties:
+        title: { type: string }
+        reference: { type: string }
+        body: { type: string }
+        meeting: { type: string }
+        until: { type: string, format: date, description: "The last day on which it is kept. Left out while a case goes on, and where the policy is silent." }
+        counted: { type: string, description: "How that day is counted, or why there is none." }
+        rule: { $ref: "#/components/schemas/Rule" }
+        held: { type: string, format: date, description: Since when it is on hold. }
+        erased: { type: string, format: date, description: When it was erased. }
+    Retention:
+      type: object
+      required: [kept, answers, files, against]
+      additionalProperties: false
+      properties:
+        kept: { $ref: "#/components/schemas/KeptRecord" }
+        holdBy: { type: string, description: Who put it on hold. }
+        holdReason: { type: string }
+        answers: { type: integer, description: How many personal answers an erasure removes. }
+        files: { type: integer, description: How many files it removes. }
+        against: { type: array, description: "Why it cannot be erased today; empty when it can.", items: { $ref: "#/components/schemas/Reason" } }
+    RetentionEntry:
+      description: "What may be done about keeping a record, told apart by `do`."
+      oneOf:
+        - $ref: "#/components/schemas/PlaceHold"
+        - $ref: "#/components/schemas/LiftHold"
+        - $ref: "#/components/schemas/EraseRecord"
+      discriminator:
+        propertyName: do
+        mapping:
+          place-hold: "#/components/schemas/PlaceHold"
+          lift-hold: "#/components/schemas/LiftHold"
+          erase-record: "#/components/schemas/EraseRecord"
+    PlaceHold:
+      description: Nothing of the record can be erased until the hold is lifted, no single answer either.
+      type: object
+      required: [do, reason]
+      properties:
+        do: { type: string, enum: [place-hold] }
+        reason: { type: string, maxLength: 20000 }
+    LiftHold:
+      description: The hold stands no longer.
+      type: object
+      required: [do, reason]
+      properties:
+        do: { type: string, enum: [lift-hold] }
+        reason: { type: string, maxLength: 20000 }
+    EraseRecord:
+      description: Erases all that is personal in the record, for good. Refused while it is on hold, or not past its time.
+      type: object
+      required: [do, confirm]
+      properties:
+        do: { type: string, enum: [erase-record] }
+        confirm: { type: string, enum: [cannot be undone] }
     Callbacks:
       type: object
       required: [callbacks, notTold]
@@ -6251,6 +6452,9 @@ components:
             - disagreement-settled
             - corrected
             - values-erased
+            - hold-placed
+            - hold-lifted
+            - retention-ended
             - attendance-corrected
             - scrutiny-noted
             - challenge-answered

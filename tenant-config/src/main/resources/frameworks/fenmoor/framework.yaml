@@ -612,6 +612,26 @@ papers:
     drawn from: [findings]
     draft until: published
 
+retention:
+  cases:
+    - reviews: [joint-review]
+      kept for: 25 years
+      rule: FM-N-01
+      says: The file of a Joint Review is kept for 25 years after the case has ended.
+      cites: "Compact, Records"
+      level: refuse
+    - kept for: 10 years
+      rule: FM-N-02
+      says: The file of any other review is kept for ten years after the case has ended.
+      cites: "Compact, Records"
+      level: refuse
+  meetings:
+    kept for: 6 years
+    rule: FM-N-03
+    says: Papers and minutes of meetings are kept for six years.
+    cites: "Compact, Records"
+    level: refuse
+
 rules:
   - rule: FM-E-03
     says: A Joint Review needs a death or lasting harm.

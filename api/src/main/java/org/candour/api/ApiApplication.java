@@ -61,6 +61,7 @@ import org.candour.api.record.ExportResource;
 import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
 import org.candour.api.record.RefusalsResource;
+import org.candour.api.retention.RetentionResource;
 import org.candour.api.returns.ReturnResource;
 import org.candour.api.sandbox.SandboxResource;
 import org.candour.api.scrutiny.ComparisonResource;
@@ -130,6 +131,7 @@ public class ApiApplication extends Application {
         ClosuresResource.class,
         MailResource.class,
         CallbacksResource.class,
+        RetentionResource.class,
         PeopleResource.class,
         JoinResource.class,
         ProblemsResource.class,

@@ -26,6 +26,7 @@ import org.candour.api.json.Form;
 import org.candour.api.json.JsonTimes;
 import org.candour.api.meetings.MeetingForms;
 import org.candour.api.people.PeopleForms;
+import org.candour.api.retention.RetentionForms;
 import org.candour.config.Catalogue;
 import org.candour.framework.Framework;
 import org.candour.rule.Reason;
@@ -60,6 +61,8 @@ class LimitsTest {
               (form, any) -> MeetingForms.duty(form, "audit"),
               "MeetingEntry",
               MeetingForms::read,
+              "RetentionEntry",
+              (form, any) -> RetentionForms.read(form),
               "PeopleEntry",
               (form, any) -> PeopleForms.read(form, any, false)));
 

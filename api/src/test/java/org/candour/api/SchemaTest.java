@@ -71,6 +71,7 @@ import org.candour.api.problem.ReasonBody;
 import org.candour.api.problem.RuleBody;
 import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
+import org.candour.api.retention.RetentionBody;
 import org.candour.api.returns.ReturnBody;
 import org.candour.api.returns.ReturnForms;
 import org.candour.api.scrutiny.ReviewsBody;
@@ -267,6 +268,9 @@ class SchemaTest {
           Map.entry("Appointment", PeopleBody.AppointmentBody.class),
           Map.entry("Vacancy", PeopleBody.VacancyBody.class),
           Map.entry("UnheldPost", PeopleBody.UnheldBody.class),
+          Map.entry("Retention", RetentionBody.class),
+          Map.entry("RetentionList", RetentionBody.ListBody.class),
+          Map.entry("KeptRecord", RetentionBody.KeptBody.class),
           Map.entry("Callbacks", CallbacksBody.class),
           Map.entry("Callback", CallbacksBody.CallbackBody.class),
           Map.entry("NotTold", CallbacksBody.NotToldBody.class),

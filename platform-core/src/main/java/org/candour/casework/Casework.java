@@ -27,6 +27,7 @@ import org.candour.casework.record.RecordService;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Policies;
 import org.candour.casework.request.QueryRunner;
+import org.candour.casework.retention.RetentionService;
 import org.candour.casework.returns.ReturnService;
 import org.candour.casework.scrutiny.ScrutinyService;
 import org.candour.casework.store.Store;
@@ -170,6 +171,11 @@ public class Casework {
   /** What was begun just now and goes on behind the pages. */
   Errands errands() {
     return errands;
+  }
+
+  /** What is past its time, and holds. */
+  public RetentionService retention() {
+    return new RetentionService(runner, queries);
   }
 
   public RecordService record() {

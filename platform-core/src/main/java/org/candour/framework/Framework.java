@@ -31,6 +31,7 @@ import org.candour.pathway.Ladder;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.pathway.ReminderLadder;
+import org.candour.pathway.Retention;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.StandingDuty;
 import org.candour.rule.Rule;
@@ -57,6 +58,7 @@ import org.candour.time.Counting;
  * @param access what it says of who may open a case
  * @param approving the posts whose holders approve changes of the policy; none: not set
  * @param reminders when people are reminded of what they have to do
+ * @param retention how long its records are kept
  */
 public record Framework(
     PartnershipId partnership,
@@ -84,7 +86,8 @@ public record Framework(
     Optional<ReviewType> ofCase,
     Access access,
     Set<String> approving,
-    ReminderLadder reminders) {
+    ReminderLadder reminders,
+    Retention retention) {
   public Framework {
     words = inOrder(words);
     agencies = inOrder(agencies);
@@ -155,7 +158,8 @@ public record Framework(
         ofCase,
         access,
         Set.of(),
-        ReminderLadder.usual());
+        ReminderLadder.usual(),
+        Retention.notSet());
   }
 
   /** A framework that asks nothing about whoever is appointed, and nothing outside a review. */
@@ -231,7 +235,8 @@ public record Framework(
         ofCase,
         access,
         approving,
-        reminders);
+        reminders,
+        retention);
   }
 
   private static <T> Map<String, T> inOrder(Map<String, T> map) {

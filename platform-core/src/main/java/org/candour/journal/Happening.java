@@ -867,6 +867,46 @@ public sealed interface Happening {
     }
   }
 
+  // --- in the journal of a case or of a body: how long a record is kept ---
+
+  /** What is said of how long a record is kept: of the case, or of one meeting of the body. */
+  sealed interface OfRecord permits HoldPlaced, HoldLifted, RetentionEnded {
+    /** The answer that says why. */
+    String REASON = "reason";
+
+    /** The meeting; empty in a case. */
+    Optional<String> meeting();
+  }
+
+  /** Nothing of the record is erased until the hold is lifted. */
+  record HoldPlaced(Optional<String> meeting, Map<String, Value> answers)
+      implements Happening, OfRecord {
+    public HoldPlaced {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Happening answering(Map<String, Value> other) {
+      return new HoldPlaced(meeting, other);
+    }
+  }
+
+  /** The hold on the record stands no longer. */
+  record HoldLifted(Optional<String> meeting, Map<String, Value> answers)
+      implements Happening, OfRecord {
+    public HoldLifted {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Happening answering(Map<String, Value> other) {
+      return new HoldLifted(meeting, other);
+    }
+  }
+
+  /** The record was past its time. The entry after this erases what was personal in it. */
+  record RetentionEnded(Optional<String> meeting) implements Happening, OfRecord {}
+
   // --- in the journal of a body ---
 
   /** A meeting was called. */

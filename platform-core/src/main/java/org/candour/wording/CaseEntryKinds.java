@@ -41,8 +41,11 @@ import org.candour.journal.Happening.Extended;
 import org.candour.journal.Happening.FactsRecorded;
 import org.candour.journal.Happening.FileAttached;
 import org.candour.journal.Happening.GoesByVersion;
+import org.candour.journal.Happening.HoldLifted;
+import org.candour.journal.Happening.HoldPlaced;
 import org.candour.journal.Happening.NoticeSent;
 import org.candour.journal.Happening.RecordAnswered;
+import org.candour.journal.Happening.RetentionEnded;
 import org.candour.journal.Happening.ReviewOpened;
 import org.candour.journal.Happening.ScrutinyNoted;
 import org.candour.journal.Happening.SittingCalledOff;
@@ -212,6 +215,9 @@ final class CaseEntryKinds {
     on(
         Corrected.class,
         it -> EntryText.of("Entry " + it.place() + " corrected", corrects(it.field())));
+    on(HoldPlaced.class, it -> EntryText.of("Put on hold", "Nothing of it can be erased."));
+    on(HoldLifted.class, it -> EntryText.of("Hold lifted"));
+    on(RetentionEnded.class, it -> EntryText.of("Erased as past its time"));
     on(ValuesErased.class, it -> EntryText.of("Personal answers erased", erased(it)));
     on(
         AttendanceCorrected.class,

@@ -111,6 +111,9 @@ class EntriesInWordsTest {
       46 Notice sent by mail: Return what you hold | To Mo Field. It counts as given once the \
       mail has gone to all of them.
       47 Return what you hold | The notice of entry 46 went by mail to everybody it goes to.
+      48 Put on hold | Nothing of it can be erased.
+      49 Hold lifted
+      50 Erased as past its time
       """;
 
   private static List<Happening> happenings() {
@@ -184,7 +187,10 @@ class EntriesInWordsTest {
         new Happening.ActionAnswered("action-1", true, Map.of()),
         new Happening.ActionsReminded(Set.of("action-10", "action-2")),
         new Happening.NoticeSent("r1", "returns", Set.of(MO)),
-        Happening.StepDone.byMail("r1", "returns", 46));
+        Happening.StepDone.byMail("r1", "returns", 46),
+        new Happening.HoldPlaced(Optional.empty(), REASON),
+        new Happening.HoldLifted(Optional.empty(), REASON),
+        new Happening.RetentionEnded(Optional.empty()));
   }
 
   private static Sitting sitting() {

@@ -28,9 +28,11 @@ import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 import org.candour.framework.History;
 import org.candour.pathway.Access;
+import org.candour.pathway.Guard;
 import org.candour.pathway.Ladder;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
+import org.candour.pathway.Retention;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.StandingDuty;
 import org.candour.pathway.Step;
@@ -176,6 +178,61 @@ public final class Northshire {
   /** The same with these duties outside any one review. */
   public static Framework keeping(Framework its, StandingDuty... duties) {
     return with(its, byId(List.of(duties), StandingDuty::id), Optional.empty());
+  }
+
+  /**
+   * The first version with a review of two steps besides, of which the second turns on something
+   * personal.
+   */
+  public static Framework retaining(Retention retention) {
+    Framework its = FIRST;
+    Map<String, Field> facts = new LinkedHashMap<>(its.facts());
+    facts.put("adopted", personal("adopted", "The child was adopted", FieldKind.YES_NO));
+    Guard adopted = new Guard(Optional.of(yes("adopted", "the child was adopted")), List.of());
+    ReviewType rapid = its.reviews().get("rapid");
+    Map<String, ReviewType> reviews = new LinkedHashMap<>(its.reviews());
+    reviews.put(
+        "brief",
+        new ReviewType(
+            "brief",
+            "Brief review",
+            rapid.concept(),
+            rapid.rule(),
+            Optional.empty(),
+            List.of(),
+            rapid.referral(),
+            List.of(
+                Pathway.duty("look", "Look at it", "NS-K-21", Pathway.MANAGER, Guard.none()).step(),
+                Pathway.duty("court", "Tell the court", "NS-K-22", Pathway.MANAGER, adopted)
+                    .step())));
+    return new Framework(
+        its.partnership(),
+        its.name(),
+        its.version(),
+        its.inForceFrom(),
+        its.changes(),
+        its.counting(),
+        its.assumedCounting(),
+        its.bankHolidays(),
+        its.words(),
+        its.agencies(),
+        its.posts(),
+        its.bodies(),
+        facts,
+        reviews,
+        its.ladders(),
+        its.rules(),
+        its.appointmentAsks(),
+        its.duties(),
+        its.occasions(),
+        its.papers(),
+        its.tags(),
+        its.beside(),
+        its.ofCase(),
+        its.access(),
+        its.approving(),
+        its.reminders(),
+        retention);
   }
 
   private static Framework with(

@@ -93,7 +93,8 @@ class ReminderLadderTest {
         its.ofCase(),
         its.access(),
         its.approving(),
-        whole);
+        whole,
+        its.retention());
   }
 
   /** Who is told what of the return that the police owe by 27 January, by day. */

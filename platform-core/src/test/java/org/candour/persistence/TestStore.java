@@ -188,6 +188,15 @@ public record TestStore(
     }
   }
 
+  /** As if the case had ended. */
+  void conclude(String id) {
+    try (Connection owner = server.asOwner()) {
+      new Sql(owner).update("update review_case set status = 'concluded' where id = ?", id);
+    } catch (SQLException e) {
+      throw new SqlFailure(e);
+    }
+  }
+
   public String openCase(PartnershipId p) {
     String id = id();
     run(

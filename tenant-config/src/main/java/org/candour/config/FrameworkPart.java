@@ -20,6 +20,7 @@ import org.candour.config.part.OccasionPart;
 import org.candour.config.part.PaperPart;
 import org.candour.config.part.PartContext;
 import org.candour.config.part.RemindersPart;
+import org.candour.config.part.RetentionPart;
 import org.candour.config.part.ReviewPart;
 import org.candour.config.part.WordSet;
 import org.candour.config.tree.Node;
@@ -79,7 +80,8 @@ final class FrameworkPart {
         new CaseDutiesPart(known, known.caseDuties()).read(root),
         new AccessPart(known).access(root),
         approving(root),
-        new RemindersPart(known).reminders(root).orElse(ReminderLadder.usual()));
+        new RemindersPart(known).reminders(root).orElse(ReminderLadder.usual()),
+        new RetentionPart(known).retention(root));
   }
 
   private Set<String> approving(Section root) {

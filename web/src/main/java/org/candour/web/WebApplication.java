@@ -92,6 +92,9 @@ import org.candour.web.policy.parts.RemovalController;
 import org.candour.web.policy.parts.UndoController;
 import org.candour.web.policy.tasks.TasksController;
 import org.candour.web.refusals.RefusalsController;
+import org.candour.web.retention.CaseRetentionController;
+import org.candour.web.retention.MeetingRetentionController;
+import org.candour.web.retention.RetentionListController;
 import org.candour.web.returns.AgenciesController;
 import org.candour.web.returns.ChronologyController;
 import org.candour.web.returns.ChronologyDownload;
@@ -223,6 +226,9 @@ public class WebApplication extends Application {
         RefusalsController.class,
         MailController.class,
         CallbacksController.class,
+        RetentionListController.class,
+        CaseRetentionController.class,
+        MeetingRetentionController.class,
         CalendarController.class,
         CloseController.class,
         ClosureController.class,

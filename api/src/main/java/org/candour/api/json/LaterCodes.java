@@ -22,6 +22,8 @@ public record LaterCodes(Map<Object, Later> all) {
 
   private static final LocalDate DECEMBER = LocalDate.of(2026, 12, 23);
 
+  private static final LocalDate HOLDS = LocalDate.of(2026, 12, 25);
+
   /** The first description with dates of which only the year, or the month and year, is known. */
   static final LocalDate PARTLY_KNOWN = DECEMBER;
 
@@ -34,6 +36,12 @@ public record LaterCodes(Map<Object, Later> all) {
               Map.entry(Happening.RecordAnswered.class, later(Happening.ChallengeAnswered.class)),
               Map.entry(Happening.SittingCalledOff.class, later(Happening.Corrected.class)),
               Map.entry(Happening.CaseSetAside.class, later(Happening.Corrected.class)),
+              Map.entry(
+                  Happening.HoldPlaced.class, new Later(HOLDS, Happening.FactsRecorded.class)),
+              Map.entry(
+                  Happening.HoldLifted.class, new Later(HOLDS, Happening.FactsRecorded.class)),
+              Map.entry(
+                  Happening.RetentionEnded.class, new Later(HOLDS, Happening.FactsRecorded.class)),
               Map.entry(Happening.GoesByVersion.class, later(Happening.FactsRecorded.class)),
               Map.entry(Happening.AgenciesAsked.class, later(Happening.AgenciesNamed.class)),
               Map.entry(Happening.NoticeSent.class, later(Happening.FactsRecorded.class)),

@@ -147,6 +147,22 @@ class ApiIT {
   }
 
   @Test
+  void the_business_unit_puts_a_case_on_hold_and_erases_none_that_is_not_past_its_time() {
+    String reference = team.get(MK + "/cases").must(200).body().at("/cases/0/reference").asText();
+    String at = MK + "/retention/cases/" + reference + "/entries";
+    JsonNode held = team.post(at, "{'do': 'place-hold', 'reason': 'A claim.'}").must(200).body();
+    assertEquals(List.of(), schemas.wrongWith("Retention", held));
+    JsonNode list = team.get(MK + "/retention", "RetentionList").body();
+    assertEquals(reference, list.at("/held/0/reference").asText());
+    scrutineer.get(MK + "/retention").must(404);
+    scrutineer.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(403);
+    team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(200);
+    team.post(at, "{'do': 'erase-record'}").must(400);
+    String erase = "{'do': 'erase-record', 'confirm': 'cannot be undone'}";
+    assertTrue(team.post(at, erase).must(422).reasons().contains("not set by this framework"));
+  }
+
+  @Test
   void the_business_unit_has_another_program_told_and_ends_that() {
     String at = MK + "/callbacks";
     JsonNode set =
@@ -500,7 +516,7 @@ class ApiIT {
             .header(header));
     assertEquals(
         "Candour-Description: “Candour-Description” takes the date of a description of this"
-            + " interface: 2026-12-18, 2026-12-23.\n",
+            + " interface: 2026-12-18, 2026-12-23, 2026-12-25.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
             .must(400)
             .reasons());

@@ -32,6 +32,7 @@ import org.candour.casework.files.FileView;
 import org.candour.casework.files.SentFile;
 import org.candour.casework.files.Where;
 import org.candour.casework.record.SignedHeads;
+import org.candour.casework.retention.RecordOf;
 import org.candour.criteria.Value;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.persistence.RecordCheck;
@@ -78,6 +79,9 @@ class MovedPartnershipTest {
                 UNIT.person(), "Hannah O’Neill 😀", "county-council", "partnership-manager")));
     reference = refer();
     attach();
+    from.at(NOW)
+        .retention()
+        .on(UNIT, new RecordOf.Case(reference), new Command.PlaceHold("A claim."), Terms.now());
     SigningKey key = SigningKey.generate();
     headsKey = Files.writeString(file.resolveSibling("heads.pem"), key.pem());
     new SignedHeads(from.store(), key, from.headsFolder(), InstantSource.fixed(NOW)).seal(KENT);
@@ -188,6 +192,7 @@ class MovedPartnershipTest {
     assertEquals(there.history(), here.history());
     assertArrayEquals(NOTE, file(from));
     assertArrayEquals(NOTE, file(to));
+    assertEquals(1, to.at(NOW).retention().list(UNIT).orElseThrow().held().size());
     assertEquals(
         from.at(NOW).lists().work(UNIT, false, 1).due(),
         to.at(NOW).lists().work(UNIT, false, 1).due());

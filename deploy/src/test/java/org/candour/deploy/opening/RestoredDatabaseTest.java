@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -40,8 +41,12 @@ import org.candour.casework.files.Where;
 import org.candour.casework.record.AfterRestore;
 import org.candour.casework.record.SignedHeads;
 import org.candour.casework.request.Policies;
+import org.candour.casework.retention.RecordOf;
+import org.candour.casework.retention.RetentionView;
 import org.candour.criteria.Value;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.journal.Basis;
+import org.candour.operating.Founding;
 import org.candour.persistence.RecordCheck;
 import org.candour.persistence.Schema;
 import org.candour.persistence.StartCheck;
@@ -51,6 +56,7 @@ import org.candour.proof.Octets;
 import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
+import org.candour.time.At;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -61,12 +67,15 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A database that was lost and restored from its backup")
 class RestoredDatabaseTest {
+  private static final Instant SPRING = Instant.parse("2026-04-14T10:00:00Z");
   private static final Instant NIGHT = Instant.parse("2026-12-23T03:00:00Z");
   private static final Instant DAY = Instant.parse("2026-12-23T10:00:00Z");
   private static final Instant EVENING = Instant.parse("2026-12-23T19:00:00Z");
   private static final PartnershipId KENT = new PartnershipId("kent");
   private static final Who UNIT = new Who(KENT, new PersonId("hannah"));
   private static final byte[] NOTE = "A note.".getBytes(StandardCharsets.UTF_8);
+  private static final PartnershipId DUDLEY = new PartnershipId("dudley");
+  private static final Who KEEPER = new Who(DUDLEY, new PersonId("angela"));
   private static final String NAME = "Ida Quillfeather";
 
   private static OwnDatabase from;
@@ -76,6 +85,7 @@ class RestoredDatabaseTest {
   private static Path keys;
   private static String kept;
   private static String lost;
+  private static RecordOf pastItsTime;
 
   @BeforeAll
   static void back_up_and_go_on() throws Exception {
@@ -85,20 +95,24 @@ class RestoredDatabaseTest {
     Files.writeString(headsKey(from), key.pem());
     PartnershipOpening opening =
         new PartnershipOpening(from.store(), OwnDatabase.TEXTS, InstantSource.fixed(NIGHT));
-    for (String one : List.of("kent", "dudley")) {
-      opening.open(new PartnershipId(one));
-    }
+    opening.open(KENT);
+    pastItsTime = ofLastSpring();
     opening.appoint(
         KENT,
         List.of(Holder.ofPost(UNIT.person(), "Hannah", "county-council", "partnership-manager")));
     kept = refer(from, NIGHT);
     attach();
+    done(
+        from.at(NIGHT)
+            .retention()
+            .on(KEEPER, ofDudley(NIGHT), new Command.PlaceHold("A claim."), Terms.now()));
     seal(from, NIGHT);
     backup = from.home().folder().resolve("monday");
     keys = from.home().folder().resolve("monday-keys");
     String said = backedUp(backup, keys);
     assertTrue(said.startsWith("0 "), said);
     erase(kept);
+    done(from.at(DAY).retention().on(KEEPER, pastItsTime, new Command.EraseRecord(), Terms.now()));
     seal(from, DAY);
     lost = refer(from, DAY);
     seal(from, DAY);
@@ -142,6 +156,63 @@ class RestoredDatabaseTest {
                         "initial-assessment", new Value.Text("Line one\nline two"))),
                 Terms.now());
     return done(outcome).reference();
+  }
+
+  /** A partnership that keeps cases opened by mistake for a month, and one such case. */
+  private static RecordOf ofLastSpring() {
+    Octets text =
+        Octets.utf8(
+            OwnDatabase.TEXTS.shipped().get("dudley").utf8()
+                + "retention: { cases without a review: { kept for: 1 month, rule: DU-N-99,"
+                + " says: A month., cites: Framework, level: refuse } }\n");
+    from.store()
+        .untilDone(
+            tx -> {
+              Founding.open(tx, DUDLEY, OwnDatabase.TEXTS.framework(text), text, SPRING);
+              return true;
+            });
+    new PartnershipOpening(from.store(), OwnDatabase.TEXTS, InstantSource.fixed(SPRING))
+        .appoint(
+            DUDLEY,
+            List.of(
+                Holder.ofPost(KEEPER.person(), "Angela", "dudley-council", "business-manager")));
+    RecordOf its = ofDudley(SPRING);
+    Command.OnCase mistake = new Command.SetAside(Optional.empty(), "Sent twice.");
+    done(from.at(SPRING).cases().on(KEEPER, its.subject(), mistake, Terms.now()));
+    return its;
+  }
+
+  /** Reported, so that it is recorded whatever it lacks. */
+  private static RecordOf ofDudley(Instant now) {
+    Command.Refer referral =
+        new Command.Refer(
+            "child-rapid-review",
+            "dudley-council",
+            Map.of("child-name", new Value.Text(NAME)),
+            Map.of());
+    Terms report =
+        new Terms(
+            Basis.REPORT,
+            Optional.of(new At(now)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return new RecordOf.Case(
+        done(from.at(now).cases().refer(KEEPER, referral, report)).reference());
+  }
+
+  private static void holds_stand_and_what_was_past_its_time_is_erased_as_that() {
+    RetentionView.Listed all = to.at(EVENING).retention().list(KEEPER).orElseThrow();
+    assertEquals(1, all.held().size());
+    assertEquals(List.of(), all.past());
+    String its =
+        to.at(EVENING)
+            .cases()
+            .view(KEEPER, pastItsTime.subject())
+            .orElseThrow()
+            .history()
+            .toString();
+    assertTrue(its.contains("RetentionEnded") && !its.contains(NAME), its);
   }
 
   private static void attach() throws IOException {
@@ -266,6 +337,7 @@ class RestoredDatabaseTest {
     assertFalse(view.history().toString().contains(NAME), "erased since the backup");
     assertTrue(to.at(EVENING).cases().view(UNIT, lost).isEmpty());
     assertArrayEquals(NOTE, file());
+    holds_stand_and_what_was_past_its_time_is_erased_as_that();
     String now = verified(to.heads());
     assertTrue(now.startsWith("0 "), now);
     assertTrue(now.contains("Signed heads 2 to 3 were lost"), now);

@@ -58,6 +58,11 @@ public record CaseEntries(Change change) {
     return write(row, journal, Change.admitted(ruling(row, journal, proposal)));
   }
 
+  /** The same where values are erased by it: the case, read again. */
+  public Grown erase(CaseRow row, PartnershipData.Journal journal, List<Happening> what) {
+    return new Erasing(this).erase(row, journal, what);
+  }
+
   private Ruling ruling(CaseRow row, PartnershipData.Journal journal, Proposal proposal) {
     CaseFile caseFile = change.data().asCaseFile(row.id(), journal);
     return change

@@ -11,7 +11,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
 import org.candour.journal.Entry;
-import org.candour.journal.Happening.ValuesErased;
+import org.candour.journal.Happening;
 import org.candour.journal.Subject;
 import org.candour.tenancy.PartnershipId;
 
@@ -21,12 +21,15 @@ import org.candour.tenancy.PartnershipId;
 record Erasing(CaseEntries cases) {
 
   CaseEntries.Grown erase(CaseRow row, PartnershipData.Journal journal, Command.Erase it) {
-    ValuesErased what = ErasedValues.what(it, journal.entries());
+    return erase(row, journal, List.of(ErasedValues.what(it, journal.entries())));
+  }
+
+  CaseEntries.Grown erase(CaseRow row, PartnershipData.Journal journal, List<Happening> what) {
     List<Entry> entries =
         Change.admitted(
             Engine.admit(
                 cases.change().data().asCaseFile(row.id(), journal),
-                cases.change().proposal(List.of(what)).notBefore(journal.entries())));
+                cases.change().proposal(what).notBefore(journal.entries())));
     PartnershipId p = cases.change().partnership();
     cases
         .change()

@@ -239,6 +239,18 @@ public sealed interface Command {
     public record Answer(long place, String field) {}
   }
 
+  /** A command about how long a case or a meeting is kept. */
+  sealed interface OnRetention extends Command {}
+
+  /** Keep a record from being erased. */
+  record PlaceHold(String reason) implements OnRetention {}
+
+  /** Let it be erased again. */
+  record LiftHold(String reason) implements OnRetention {}
+
+  /** Erase all that is personal in a record that is past its time. */
+  record EraseRecord() implements OnRetention {}
+
   /** Say that a duty outside any one review was done. */
   record DoDuty(String duty, Optional<String> note) implements Command {}
 

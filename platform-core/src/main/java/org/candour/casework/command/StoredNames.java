@@ -86,6 +86,9 @@ public final class StoredNames {
     name(Happening.Agreed.class, "agreed", "review step act to until answers");
     name(Happening.RecordAnswered.class, "record-answered", "place answer answers");
     name(Happening.SittingCalledOff.class, "sitting-called-off", "review step body meeting item");
+    name(Happening.HoldPlaced.class, "hold-placed", "meeting answers");
+    name(Happening.HoldLifted.class, "hold-lifted", "meeting answers");
+    name(Happening.RetentionEnded.class, "retention-ended", "meeting");
     name(Happening.CaseSetAside.class, "case-set-aside", "instead answers");
     name(Happening.GoesByVersion.class, "goes-by-version", "version reviews");
     name(Happening.FileAttached.class, "file-attached", "review step agency file answers");
@@ -232,6 +235,9 @@ public final class StoredNames {
     name(Command.SendMinutes.class, "SendMinutes", "chair");
     name(Command.AnswerMinutes.class, "AnswerMinutes", "place confirms reason");
     name(Command.Erase.class, "Erase", "values reason");
+    name(Command.PlaceHold.class, "PlaceHold", "reason");
+    name(Command.LiftHold.class, "LiftHold", "reason");
+    name(Command.EraseRecord.class, "EraseRecord", "");
     name(Command.DoDuty.class, "DoDuty", "duty note");
     name(Command.TakeBackDuty.class, "TakeBackDuty", "duty place");
     name(Command.DrawSample.class, "DrawSample", "frame size seed");

@@ -10,6 +10,7 @@ import org.candour.casework.store.Store;
 import org.candour.criteria.Value;
 import org.candour.journal.AttachedFile;
 import org.candour.journal.Entry;
+import org.candour.journal.Happening;
 import org.candour.journal.Happening.Erasure;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.tenancy.PartnershipId;
@@ -57,6 +58,19 @@ public record ErasedValues(PartnershipId p, Store.Tx tx) {
         answer.place(),
         answer.field(),
         value.map(v -> v instanceof Value.Personal personal ? personal.id() : "").orElse(""));
+  }
+
+  /** The same of several happenings. Copies go even where no value was left. */
+  public void remove(String subject, List<Happening> what, Instant now) {
+    remove(
+        subject,
+        new ValuesErased(
+            what.stream()
+                .flatMap(
+                    one -> one instanceof ValuesErased it ? it.erased().stream() : Stream.empty())
+                .toList(),
+            Map.of()),
+        now);
   }
 
   /** Removes what was admitted to be erased. */

@@ -19,7 +19,6 @@ import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.Assessment.ToLookAt;
 import org.candour.engine.progress.Due;
 import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
 import org.candour.framework.Framework;
 import org.candour.journal.Chain;
 import org.candour.journal.Entry;
@@ -138,32 +137,11 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     return assessment.reviews().stream().reduce((a, b) -> b);
   }
 
-  /** A referral that began nothing keeps its case open until somebody has looked at it. */
   private static String status(Assessment assessment) {
     if (assessment.mistake().isPresent()) {
       return MISTAKE;
     }
-    return concluded(assessment) && assessment.toLookAt().stream().noneMatch(ToLookAt::referral)
-        ? "concluded"
-        : OPEN;
-  }
-
-  /**
-   * A duty of the case itself keeps it open once it is asked for; that it is not known whether it
-   * is does not.
-   */
-  private static boolean concluded(Assessment assessment) {
-    return assessment.itself().stream()
-            .flatMap(itself -> itself.steps().stream())
-            .noneMatch(s -> s.state() == StepStanding.State.OPEN)
-        && reviewsConcluded(assessment);
-  }
-
-  private static boolean reviewsConcluded(Assessment assessment) {
-    return assessment.reviews().stream()
-        .flatMap(r -> r.steps().stream())
-        .allMatch(
-            s -> s.state() == StepStanding.State.MET || s.state() == StepStanding.State.NOT_ASKED);
+    return assessment.concluded() ? "concluded" : OPEN;
   }
 
   private static List<DueRow> due(Assessment assessment) {

@@ -20,4 +20,10 @@ public record BodyJournal(Change change, String body) {
     entries.append(journal, List.of(entry));
     return entry;
   }
+
+  /** Writes what erases values, and removes them, if the engine admits it. */
+  public void erase(List<Happening> what) {
+    MeetingEntries entries = new MeetingEntries(new CaseEntries(change), body);
+    entries.erase(entries.journal(), what);
+  }
 }

@@ -104,9 +104,19 @@ record MeetingEntries(CaseEntries cases, String body) {
 
   /** Erases what the engine admits: the body's journal, read again. */
   PartnershipData.Journal erase(PartnershipData.Journal journal, Command.Erase it) {
-    ValuesErased what = ErasedValues.what(it, journal.entries());
-    forgetDrafts(what, journal);
-    append(journal, admitted(bodyFile(journal, Optional.empty()), journal, what));
+    return erase(journal, List.of(ErasedValues.what(it, journal.entries())));
+  }
+
+  PartnershipData.Journal erase(PartnershipData.Journal journal, List<Happening> what) {
+    for (Happening one : what) {
+      if (one instanceof ValuesErased it) {
+        forgetDrafts(it, journal);
+      }
+    }
+    append(
+        journal,
+        Change.admitted(
+            Engine.admit(bodyFile(journal, Optional.empty()), change().proposal(what))));
     new ErasedValues(partnership(), tx()).remove(subject(), what, now());
     return journal();
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.casework.journal.ErasedValues;
 import org.candour.casework.journal.JournalWriter;
@@ -19,6 +20,7 @@ import org.candour.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
+import org.candour.engine.retention.RetentionStanding;
 import org.candour.framework.Framework;
 import org.candour.framework.History;
 import org.candour.journal.Basis;
@@ -26,6 +28,7 @@ import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.journal.Happening.DatabaseRestored;
 import org.candour.journal.Happening.Erasure;
+import org.candour.journal.Happening.RetentionEnded;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.journal.Stamp;
 import org.candour.journal.Subject;
@@ -85,10 +88,18 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
       return false;
     }
     ValuesErased what = new ValuesErased(there, Map.of("reason", new Value.Text(AGAIN)));
-    append(subject, id, before, List.of(what));
+    boolean whole = subject.kind() == Subject.Kind.CASE && wasPastItsTime(id, before, values);
+    append(
+        subject,
+        id,
+        before,
+        whole ? List.of(new RetentionEnded(Optional.empty()), what) : List.of(what));
     new ErasedValues(p, tx).remove(id, what, now);
     if (subject.kind() == Subject.Kind.CASE) {
       derive(id, data.journal(subject, id));
+      if (whole) {
+        tx.cases().retain(p, id, RetentionStanding.hold(before.entries()).isPresent(), true);
+      }
     } else if (subject.kind() == Subject.Kind.PARTNERSHIP) {
       partnership().erasedSince(before);
     }
@@ -96,19 +107,20 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
   }
 
   private static List<Erasure> there(Entry entry, Set<String> values) {
-    List<Erasure> there = new ArrayList<>();
-    entry
-        .what()
-        .answers()
-        .forEach(
-            (field, value) -> {
-              if (value instanceof Value.Personal personal
-                  && values.contains(personal.id())
-                  && !(personal.content() instanceof Value.Erased)) {
-                there.add(new Erasure(entry.place(), field, personal.id()));
-              }
-            });
-    return there;
+    return RetentionStanding.personal(entry).stream()
+        .filter(one -> values.contains(one.value()))
+        .toList();
+  }
+
+  /**
+   * Only the values are known outside the database. Where all of a case that is past its time went,
+   * it was erased as that, and must not come back onto anybody's list for what is no longer known.
+   */
+  private boolean wasPastItsTime(String id, PartnershipData.Journal journal, Set<String> values) {
+    Assessment then = Engine.assess(data.asCaseFile(id, journal), now, now);
+    RetentionStanding its = RetentionStanding.of(journal.entries(), then, framework().retention());
+    return its.isPast(Civil.dayOf(now))
+        && its.personal().stream().allMatch(one -> values.contains(one.value()));
   }
 
   /** What lists say of a case follows from what is left. */

@@ -294,6 +294,18 @@ public interface Store {
     /** Cases of which it was not derived whom they are about, the oldest first. */
     List<CaseRow> aboutNobodyYet(PartnershipId p, int most);
 
+    /** Keeps whether a case is on hold, and whether it is erased as it was last updated. */
+    void retain(PartnershipId p, String id, boolean held, boolean erased);
+
+    /** The cases on hold that open for whoever asks, the oldest first. */
+    List<CaseRow> held(PartnershipId p, OpenTo to);
+
+    /**
+     * Cases that open for whoever asks, were received before an instant and have ended, the oldest
+     * first. None that is on hold, or was erased and not written in since.
+     */
+    List<CaseRow> ended(PartnershipId p, OpenTo to, Instant receivedBefore);
+
     /** Keeps whom a case is about. */
     void isAbout(PartnershipId p, String id, WhoItIsAbout who);
 

@@ -21,6 +21,7 @@ import org.candour.engine.progress.ReviewRecord;
 import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepReader;
 import org.candour.engine.progress.StepStanding;
+import org.candour.engine.retention.RetentionJudge;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.Prohibitions;
 import org.candour.framework.Framework;
@@ -46,7 +47,13 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
             alone.stream().map(r -> r.blockedBy(blocks)).toList(),
             record.itself().flatMap(its -> itself(record, its, alone)),
             List.of());
-    return OpenedByMistake.in(record).map(meant::openedBy).orElse(meant);
+    return ended(record, meant);
+  }
+
+  /** A case that was opened by mistake, or is erased, is owed nothing. */
+  private static Assessment ended(CaseRecord record, Assessment meant) {
+    Assessment left = OpenedByMistake.in(record).map(meant::openedBy).orElse(meant);
+    return RetentionJudge.erased(record.all()).map(left::erased).orElse(left);
   }
 
   private List<ReviewStanding> alone(CaseRecord record) {
@@ -77,7 +84,7 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
             Optional.empty(),
             looking.all(findings),
             ActionPlan.of(record.all()));
-    return OpenedByMistake.in(record).map(meant::openedBy).orElse(meant);
+    return ended(record, meant);
   }
 
   private ReviewStanding offering(

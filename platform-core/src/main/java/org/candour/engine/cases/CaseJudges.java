@@ -11,6 +11,7 @@ import org.candour.engine.moving.MoveJudge;
 import org.candour.engine.progress.CaseFile;
 import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepStanding;
+import org.candour.engine.retention.RetentionJudge;
 import org.candour.engine.ruling.ErasureJudge;
 import org.candour.engine.ruling.Judgement;
 import org.candour.engine.ruling.SomebodyElse;
@@ -35,7 +36,9 @@ import org.candour.journal.Happening.FactsRecorded;
 import org.candour.journal.Happening.FileAttached;
 import org.candour.journal.Happening.GoesByVersion;
 import org.candour.journal.Happening.NoticeSent;
+import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.RecordAnswered;
+import org.candour.journal.Happening.RetentionEnded;
 import org.candour.journal.Happening.ReviewOpened;
 import org.candour.journal.Happening.ScrutinyNoted;
 import org.candour.journal.Happening.SittingCalledOff;
@@ -58,6 +61,15 @@ public final class CaseJudges {
 
   static void judge(Happening what, CaseContext context, CaseFile caseFile, Judgement judgement) {
     if (SetAsideJudge.heard(what, context, judgement)) {
+      return;
+    }
+    Optional<Reason> erased =
+        caseFile.journal().stream()
+            .filter(entry -> entry.what() instanceof RetentionEnded)
+            .findFirst()
+            .map(RetentionJudge::erased);
+    if (erased.isPresent() && !SetAsideJudge.isStillDone(what)) {
+      judgement.against(erased);
       return;
     }
     if (what instanceof StepDone
@@ -141,7 +153,11 @@ public final class CaseJudges {
           it, context.runs(), context.proposal().basis(), caseFile.journal(), judgement);
       if (context.runs()) {
         ScrutinyJudge.erased(it, caseFile, judgement);
+        judgement.against(RetentionJudge.heldInCase(caseFile.journal()));
       }
+    } else if (what instanceof OfRecord it) {
+      new RetentionJudge(context.authority(), context.proposal(), judgement)
+          .judge(it, caseFile.journal(), context.assessment());
     } else if (what instanceof AttendanceCorrected it) {
       attendance(it, context, caseFile, judgement);
     } else if (what instanceof Agreed it) {

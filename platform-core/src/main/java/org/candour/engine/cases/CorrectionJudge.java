@@ -18,6 +18,7 @@ import org.candour.journal.Happening.CaseOpened;
 import org.candour.journal.Happening.Corrected;
 import org.candour.journal.Happening.FactsRecorded;
 import org.candour.journal.Happening.GoesByVersion;
+import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.ReviewOpened;
 import org.candour.journal.Happening.ScrutinyNoted;
 import org.candour.journal.Happening.StepDone;
@@ -93,6 +94,13 @@ final class CorrectionJudge {
 
   private static void value(
       Corrected it, Happening what, CaseContext context, Judgement judgement) {
+    if (what instanceof OfRecord) {
+      judgement.against(
+          Reason.integrity(
+                  "place", "A hold, its lifting and an erasure stay as they were recorded.")
+              .toMend("Lift the hold, or put the case on hold again."));
+      return;
+    }
     if (what instanceof GoesByVersion) {
       judgement.against(
           Reason.integrity("place", "By which version a case goes cannot be taken back.")

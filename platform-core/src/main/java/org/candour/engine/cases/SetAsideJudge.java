@@ -10,6 +10,7 @@ import org.candour.journal.Happening.AttendanceCorrected;
 import org.candour.journal.Happening.CaseSetAside;
 import org.candour.journal.Happening.ChallengeAnswered;
 import org.candour.journal.Happening.Corrected;
+import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.ScrutinyNoted;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.pathway.Step;
@@ -42,9 +43,10 @@ final class SetAsideJudge {
   }
 
   /** What is recorded can always be put right or erased, kept from people, and scrutinised. */
-  private static boolean isStillDone(Happening what) {
+  static boolean isStillDone(Happening what) {
     return what instanceof Corrected
         || what instanceof ValuesErased
+        || what instanceof OfRecord
         || what instanceof AttendanceCorrected
         || what instanceof ScrutinyNoted
         || what instanceof ChallengeAnswered

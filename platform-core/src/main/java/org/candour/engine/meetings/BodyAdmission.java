@@ -13,6 +13,8 @@ import org.candour.engine.ruling.Writing;
 import org.candour.framework.Framework;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
+import org.candour.journal.Happening.OfRecord;
+import org.candour.journal.Happening.ValuesErased;
 import org.candour.journal.Subject;
 import org.candour.rule.Reason;
 
@@ -50,6 +52,13 @@ public record BodyAdmission(BodyFile bodyFile, Proposal proposal) {
   private boolean hasBody(Framework framework) {
     return bodyFile.body().equals(BodyFile.NO_BODY)
         ? proposal.what().stream().allMatch(DutyJudge::isAboutDuties)
-        : framework.body(bodyFile.body()).isPresent();
+        : framework.body(bodyFile.body()).isPresent() || isOfWhatIsKept();
+  }
+
+  /** The meetings of a body that is no more are still kept, and erased. */
+  private boolean isOfWhatIsKept() {
+    return !bodyFile.journal().isEmpty()
+        && proposal.what().stream()
+            .allMatch(what -> what instanceof OfRecord || what instanceof ValuesErased);
   }
 }

@@ -3,6 +3,7 @@ package org.candour.engine.meetings;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.engine.files.FileJudge;
+import org.candour.engine.retention.RetentionJudge;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.ErasureJudge;
 import org.candour.engine.ruling.Judgement;
@@ -28,6 +29,7 @@ import org.candour.journal.Happening.MeetingLinked;
 import org.candour.journal.Happening.MeetingMoved;
 import org.candour.journal.Happening.MinutesAnswered;
 import org.candour.journal.Happening.MinutesSent;
+import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
@@ -53,6 +55,11 @@ record BodyJudges(
       duties.corrected(it);
     } else if (what instanceof ValuesErased it) {
       ErasureJudge.judge(it, runs(), proposal.basis(), bodyFile.journal(), judgement);
+      if (runs()) {
+        judgement.against(RetentionJudge.heldInBody(it, bodyFile.journal()));
+      }
+    } else if (what instanceof OfRecord it) {
+      new RetentionJudge(authority, proposal, judgement).judge(it, bodyFile.journal());
     } else if (what instanceof MeetingAnswered it) {
       meeting(it.meeting(), proposal.now()).ifPresent(m -> invitation(m).answered(it));
     } else if (what instanceof MinutesSent it) {

@@ -80,6 +80,34 @@ public record Assessment(
         ActionPlan.none());
   }
 
+  /** The same once it is erased: what is no longer known asks for nothing anew. */
+  public Assessment erased(Reason why) {
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        facts,
+        reviews.stream().map(r -> r.owedNothing(why)).toList(),
+        itself.map(r -> r.owedNothing(why)),
+        List.of(),
+        mistake,
+        List.of(),
+        plan);
+  }
+
+  /**
+   * Whether no step is left. A duty of the case itself keeps it open once it is asked for; that it
+   * is not known whether it is does not. So does a referral that began nothing, until somebody has
+   * looked at it.
+   */
+  public boolean concluded() {
+    return itself.stream()
+            .flatMap(its -> its.steps().stream())
+            .noneMatch(s -> s.state() == StepStanding.State.OPEN)
+        && reviews.stream().flatMap(r -> r.steps().stream()).allMatch(StepStanding::isDone)
+        && toLookAt.stream().noneMatch(ToLookAt::referral);
+  }
+
   /** The same with what an act answers besides: its own guards go by it. */
   public Assessment knowing(Map<String, Value> more) {
     if (more.isEmpty()) {

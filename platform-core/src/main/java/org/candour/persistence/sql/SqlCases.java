@@ -116,6 +116,44 @@ public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
   }
 
   @Override
+  public void retain(PartnershipId p, String id, boolean held, boolean erased) {
+    sql.update(
+        "update review_case set held = ?, erased_at = if(?, updated_at, null)"
+            + " where partnership = ? and id = ?",
+        held,
+        erased,
+        p.value(),
+        id);
+  }
+
+  @Override
+  public List<CaseRow> held(PartnershipId p, OpenTo to) {
+    return oldestFirst(p, to, "c.held", List.of());
+  }
+
+  @Override
+  public List<CaseRow> ended(PartnershipId p, OpenTo to, Instant receivedBefore) {
+    return oldestFirst(
+        p,
+        to,
+        "not c.held and c.status <> 'open' and c.opened_at < ?"
+            + " and (c.erased_at is null or c.erased_at < c.updated_at)",
+        List.of(ColumnTimes.compared(receivedBefore)));
+  }
+
+  private List<CaseRow> oldestFirst(PartnershipId p, OpenTo to, String test, List<Object> asked) {
+    List<Object> values = new ArrayList<>(List.of(p.value()));
+    values.addAll(asked);
+    String which = test + new OpenCases(p, to).and("c.id", values);
+    return sql.query(
+        "select c.* from review_case c where c.partnership = ? and "
+            + which
+            + " order by c.opened_at, c.id",
+        SqlCases::row,
+        values);
+  }
+
+  @Override
   public List<CaseRow> openTo(PartnershipId p, OpenTo to) {
     List<Object> values = new ArrayList<>(List.of(p.value()));
     String which = new OpenCases(p, to).and("c.id", values);

@@ -39,6 +39,9 @@ record Glossaries(Naming naming) {
     terms.add(Term.of("In force from", Civil.words(f.inForceFrom()), "in force from"));
     terms.add(Term.of("What changed", f.changes(), "changes"));
     terms.add(Term.of("Changes approved by", approving(), "changes approved by"));
+    terms.add(
+        Term.of(
+            RetentionChapter.TITLE, new RetentionChapter(naming).notSet(), RetentionChapter.AT));
     terms.add(Term.of("Taken from", Sentence.and(documents), "documents"));
     terms.add(
         Term.of(

@@ -53,6 +53,7 @@ public record PlainPolicy(
     chapters.add(new StandingChapter(naming).reminders());
     chapters.add(new StandingChapter(naming).papers());
     chapters.add(new StandingChapter(naming).access());
+    chapters.add(new RetentionChapter(naming).chapter());
     chapters.add(OtherRules.chapter(naming, chapters));
     return new PlainPolicy(
         framework.name(),

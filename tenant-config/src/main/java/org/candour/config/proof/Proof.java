@@ -110,7 +110,8 @@ public final class Proof {
    */
   public Bent bent(int sample, long seed) {
     List<Mutation> bends = new ArrayList<>(Mutations.of(document));
-    bends.removeIf(bend -> bend.path().contains("reminders")); // no example plays what is mailed
+    // no example plays what is mailed, or the years after a case
+    bends.removeIf(bend -> bend.path().contains("reminders") || bend.path().contains("retention"));
     Collections.shuffle(bends, new Random(seed));
     List<Mutation> some = bends.stream().limit(sample).toList();
     List<Optional<String>> came = some.parallelStream().map(this::unnoticed).toList();

@@ -15,8 +15,10 @@ import org.candour.web.shared.Pager;
  * The list of cases as its page shows it.
  *
  * @param sheet where the same is had as a spreadsheet
+ * @param runs whether whoever looks is of the business unit
  */
-public record CaseListPage(String base, String text, List<Row> rows, Pager pager, String sheet) {
+public record CaseListPage(
+    String base, String text, List<Row> rows, Pager pager, String sheet, boolean runs) {
   /**
    * One case.
    *
@@ -44,7 +46,8 @@ public record CaseListPage(String base, String text, List<Row> rows, Pager pager
         text,
         page.rows().stream().map(r -> row(r, base, now)).toList(),
         Pager.of(page, base + "/cases?text=" + Addresses.encoded(text) + "&page="),
-        base + "/spreadsheets/cases?" + asked(page.rows(), text));
+        base + "/spreadsheets/cases?" + asked(page.rows(), text),
+        caller.runs());
   }
 
   /** What was found by a name or a word is asked for by its references: a name is in no address. */

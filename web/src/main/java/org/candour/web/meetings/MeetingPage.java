@@ -26,6 +26,7 @@ import org.candour.web.shared.Page;
  * @param held whether its day has come to an end, so that attendance is typed up afterwards
  * @param hasFiles whether its files are for whoever looks
  * @param hasMinutes whether its minutes are
+ * @param runs whether they are of the business unit
  * @param coming who comes to it, and how people join it
  */
 public record MeetingPage(
@@ -41,6 +42,7 @@ public record MeetingPage(
     boolean held,
     boolean hasFiles,
     boolean hasMinutes,
+    boolean runs,
     ComingPanel coming,
     List<ItemPanel> items,
     List<BodyPage.Item> agenda,

@@ -45,6 +45,7 @@ record MeetingPages(MeetingView view, Caller caller, Submitted said) {
         !now.isBefore(Civil.endOf(standing.startsAt().day())),
         view.files(),
         view.keeps() && !standing.calledOff() && !now.isBefore(standing.startsAt().start()),
+        caller.runs(),
         ComingPanel.of(view, said, wrong, now),
         standing.items().stream().map(i -> ItemPanel.of(i, view, caller, address)).toList(),
         BodyPage.items(view.agenda()),

@@ -1,0 +1,96 @@
+package org.candour.deploy.browser;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** No shipped policy says how long records are kept, so it is said in a draft and tried. */
+@DisplayName("On the pages a case that is past its time")
+class RetentionIT extends BrowserTest {
+  private static final Map<String, String> FACTS =
+      Map.of(
+          "child-name", "Child Hornbeam",
+          "council-aware", Visitor.weekdaysAgo(4).toString(),
+          "abuse", "suspected",
+          "died", "no",
+          "seriously-harmed", "yes",
+          "looked-after", "no");
+
+  /** The id of a sandbox whose policy keeps cases without a review for a month. */
+  private String sandbox(Page page, Visitor v) {
+    v.beginsDraft();
+    v.open("/policy/draft/part?at=retention.cases%20without%20a%20review");
+    v.answer("kept-for", "1 month");
+    v.answer("rule-says", "A case that was opened by mistake is kept for a month.");
+    screenshot(page, "retention-policy-form");
+    v.press("Save");
+    v.says("is kept for 1 month after it ended");
+    v.open("/sandbox");
+    v.press("Try your draft in a new sandbox");
+    v.says("Who do you want to be?");
+    return page.url().replaceAll(".*/p/([^/]+)/.*", "$1");
+  }
+
+  @Test
+  void is_listed_kept_by_a_hold_and_erased_after_a_look_over_it() {
+    Page page = page();
+    Visitor real = new Visitor(page, "dudley");
+    real.becomes("Angela Dunn");
+    real.open("/retention");
+    real.says("not set by this framework");
+
+    Visitor v = new Visitor(page, sandbox(page, real));
+    String aCase = v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(3), FACTS);
+    page.navigate(aCase + "/set-aside");
+    v.answer("reason", "Sent twice.");
+    v.press("Continue");
+    v.press("Close the case");
+    page.locator("a:has-text('How long it is kept')").click();
+    v.says("It is kept until");
+    v.answer("reason", "The coroner has asked for it.");
+    v.press("Put it on hold");
+    v.says("The coroner has asked for it.");
+    for (int week = 0; week < 5; week++) {
+      v.open("/sandbox");
+      v.press("A week");
+    }
+
+    v.open("/cases");
+    page.locator("a:has-text('Records past their time')").click();
+    v.says("On hold since");
+    page.locator("main dt a").click();
+    v.says("nothing of it can be erased");
+    assertNoBarriers(page);
+    screenshot(page, "retention-held");
+    v.answer("reason", "The inquest is over.");
+    v.press("Lift the hold");
+    v.open("/retention");
+    v.says("1 month after the case ended on");
+    assertNoBarriers(page);
+    screenshot(page, "retention-list");
+
+    page.locator("main dt a").click();
+    screenshot(page, "retention-record");
+    v.press("Continue to erase it");
+    v.press("Erase the record");
+    v.says("Confirm that this cannot be undone");
+    assertNoBarriers(page);
+    screenshot(page, "retention-check");
+    page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
+    v.press("Erase the record");
+    v.says("There is nothing to erase");
+    page.navigate(aCase + "/history");
+    v.says("Erased as past its time");
+    screenshot(page, "retention-history");
+    assertFalse(page.content().contains("Hornbeam"));
+
+    real.open("/sandbox");
+    real.press("Close the sandbox");
+    real.open("/policy/draft");
+    real.press("Set it aside");
+  }
+}

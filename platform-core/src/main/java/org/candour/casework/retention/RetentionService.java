@@ -1,0 +1,134 @@
+package org.candour.casework.retention;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.cases.CaseEntries;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.Outcome;
+import org.candour.casework.command.Terms;
+import org.candour.casework.command.Who;
+import org.candour.casework.meetings.BodyJournal;
+import org.candour.casework.request.Change;
+import org.candour.casework.request.CommandRunner;
+import org.candour.casework.request.QueryRunner;
+import org.candour.casework.request.Request;
+import org.candour.casework.request.Undone;
+import org.candour.casework.store.ReadKind;
+import org.candour.criteria.Value;
+import org.candour.engine.retention.RetentionStanding;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.rule.Reason;
+
+/** How long records are kept. It is the business unit's: for others there is nothing to see. */
+public record RetentionService(CommandRunner runner, QueryRunner queries) {
+
+  /** What is past its time, and what is on hold. */
+  public Optional<RetentionView.Listed> list(Who who) {
+    return queries.find(
+        who, ReadKind.CASE, request -> records(request).map(its -> new RetentionList(its).all()));
+  }
+
+  /** One record. Of a case the reading is recorded. */
+  public Optional<RetentionView> view(Who who, RecordOf of) {
+    if (of instanceof RecordOf.Meeting meeting) {
+      return queries.find(
+          who, ReadKind.MEETING, request -> records(request).flatMap(its -> its.view(meeting)));
+    }
+    return queries.ofCase(
+        who,
+        ReadKind.CASE,
+        of.subject(),
+        (request, opened) -> records(request).map(its -> its.view(opened)));
+  }
+
+  private static Optional<KeptRecords> records(Request request) {
+    return request.caller().runs() ? Optional.of(new KeptRecords(request)) : Optional.empty();
+  }
+
+  /** Puts a record on hold, lifts that, or erases it. */
+  public Outcome<RetentionView> on(Who who, RecordOf of, Command.OnRetention command, Terms terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.of(of.subject()),
+        change ->
+            new CommandRunner.Written<>(
+                of instanceof RecordOf.Meeting meeting
+                    ? onMeeting(change, meeting, command)
+                    : onCase(change, of.subject(), command),
+                "retention"),
+        where ->
+            view(who, of)
+                .<Outcome<RetentionView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("record")));
+  }
+
+  private static RetentionView onCase(Change change, String reference, Command command) {
+    KeptRecords records = new KeptRecords(change.request());
+    CaseEntries cases = new CaseEntries(change);
+    Request.Opened opened = cases.find(reference);
+    Optional<Happening> hold = hold(command, Optional.empty());
+    if (hold.isPresent()) {
+      cases.append(opened.row(), opened.journal(), List.of(hold.get()));
+    } else {
+      erase(cases, records, opened);
+    }
+    RetentionView now = records.view(cases.find(reference));
+    change
+        .tx()
+        .cases()
+        .retain(
+            change.partnership(),
+            opened.row().id(),
+            now.row().held().isPresent(),
+            now.row().erased().isPresent());
+    return now;
+  }
+
+  private static void erase(CaseEntries cases, KeptRecords records, Request.Opened opened) {
+    if (cases.change().caller().runs()) {
+      List<Reason> against = records.view(opened).against();
+      if (!against.isEmpty()) {
+        throw new Undone(new Outcome.Refused<>(against));
+      }
+    }
+    cases.erase(opened.row(), opened.journal(), KeptRecords.erasure(records.standing(opened)));
+    for (KeptRecords.Notes notes : records.notes(opened.row())) {
+      new BodyJournal(cases.change(), notes.body()).erase(List.of(notes.erasure()));
+    }
+  }
+
+  private static RetentionView onMeeting(Change change, RecordOf.Meeting of, Command command) {
+    KeptRecords records = new KeptRecords(change.request());
+    List<Entry> entries =
+        records.entries(of).orElseThrow(() -> new Undone(new Outcome.NotFound<>("meeting")));
+    BodyJournal journal = new BodyJournal(change, of.body());
+    Optional<Happening> hold = hold(command, Optional.of(of.meeting()));
+    if (hold.isPresent()) {
+      journal.add(of.meeting(), hold.get());
+    } else {
+      journal.erase(
+          KeptRecords.erasure(RetentionStanding.of(of.meeting(), entries, records.retention())));
+      for (String part : records.drafts(of, entries)) {
+        change.tx().minutes().remove(change.partnership(), of.body(), of.meeting(), part);
+      }
+    }
+    return records.view(of).orElseThrow();
+  }
+
+  private static Optional<Happening> hold(Command command, Optional<String> meeting) {
+    if (command instanceof Command.PlaceHold it) {
+      return Optional.of(new Happening.HoldPlaced(meeting, reason(it.reason())));
+    }
+    return command instanceof Command.LiftHold it
+        ? Optional.of(new Happening.HoldLifted(meeting, reason(it.reason())))
+        : Optional.empty();
+  }
+
+  private static Map<String, Value> reason(String text) {
+    return Map.of(Happening.OfRecord.REASON, new Value.Text(text));
+  }
+}

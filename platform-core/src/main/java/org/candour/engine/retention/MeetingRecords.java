@@ -1,0 +1,96 @@
+package org.candour.engine.retention;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.Arrived;
+import org.candour.journal.Happening.ChairTaken;
+import org.candour.journal.Happening.Corrected;
+import org.candour.journal.Happening.Erasure;
+import org.candour.journal.Happening.ItemListed;
+import org.candour.journal.Happening.MeetingCalled;
+import org.candour.journal.Happening.MeetingCalledOff;
+import org.candour.journal.Happening.MeetingFileAttached;
+import org.candour.journal.Happening.MeetingLinked;
+import org.candour.journal.Happening.MeetingMoved;
+import org.candour.journal.Happening.MinutesAnswered;
+import org.candour.journal.Happening.MinutesSent;
+import org.candour.journal.Happening.OfRecord;
+import org.candour.journal.Happening.ValuesErased;
+
+/** The journal of a body, meeting by meeting, as far as it matters to keeping them. */
+public final class MeetingRecords {
+  private MeetingRecords() {}
+
+  /** The entries of each meeting, in order; with those that correct or erase something of it. */
+  public static Map<String, List<Entry>> in(List<Entry> journal) {
+    Map<String, List<Entry>> all = new LinkedHashMap<>();
+    Map<Long, String> byPlace = new HashMap<>();
+    for (Entry entry : journal) {
+      meeting(entry.what())
+          .or(() -> about(entry.what()).map(byPlace::get))
+          .ifPresent(
+              meeting -> {
+                byPlace.put(entry.place(), meeting);
+                all.computeIfAbsent(meeting, its -> new ArrayList<>()).add(entry);
+              });
+    }
+    return all;
+  }
+
+  /** The items of a meeting, by which the notes of its minutes about cases go. */
+  public static Set<String> items(List<Entry> entries) {
+    return entries.stream()
+        .flatMap(e -> e.what() instanceof ItemListed it ? Stream.of(it.item()) : Stream.empty())
+        .collect(Collectors.toSet());
+  }
+
+  private static Optional<Long> about(Happening what) {
+    if (what instanceof ValuesErased it) {
+      return it.erased().stream().findFirst().map(Erasure::place);
+    }
+    return what instanceof Corrected it ? Optional.of(it.place()) : Optional.empty();
+  }
+
+  private static Optional<String> meeting(Happening what) {
+    if (what instanceof MeetingCalled it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof MeetingMoved it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof MeetingCalledOff it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof MeetingLinked it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof MeetingFileAttached it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof MinutesSent it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof MinutesAnswered it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof ItemListed it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof Arrived it) {
+      return Optional.of(it.meeting());
+    }
+    if (what instanceof ChairTaken it) {
+      return Optional.of(it.meeting());
+    }
+    return what instanceof OfRecord it ? it.meeting() : Optional.empty();
+  }
+}

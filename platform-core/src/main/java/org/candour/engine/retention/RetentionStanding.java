@@ -1,0 +1,176 @@
+package org.candour.engine.retention;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.candour.criteria.Value;
+import org.candour.engine.actions.ActionStanding;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.ReviewStanding;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening.Erasure;
+import org.candour.journal.Happening.HoldLifted;
+import org.candour.journal.Happening.HoldPlaced;
+import org.candour.journal.Happening.MeetingCalled;
+import org.candour.journal.Happening.MeetingMoved;
+import org.candour.journal.Happening.RetentionEnded;
+import org.candour.journal.Happening.ValuesErased;
+import org.candour.pathway.Retention;
+import org.candour.pathway.Retention.KeptFor;
+import org.candour.rule.Reason;
+import org.candour.time.Civil;
+import org.candour.time.When;
+
+/**
+ * How it stands with keeping one record: a case, or a meeting.
+ *
+ * @param meeting empty for a case
+ * @param ended the day from which its time is counted; empty while a case goes on
+ * @param keptFor by the version in force today, whichever the record began under; empty: not set
+ * @param hold the entry of the hold that stands
+ * @param erased the day on which it was erased, where nothing personal was written in it since
+ * @param personal what is personal in it and not erased
+ */
+public record RetentionStanding(
+    Optional<String> meeting,
+    Optional<LocalDate> ended,
+    Optional<KeptFor> keptFor,
+    Optional<Entry> hold,
+    Optional<LocalDate> erased,
+    List<Erasure> personal) {
+
+  public RetentionStanding {
+    personal = List.copyOf(personal);
+  }
+
+  /** Of a case. */
+  public static RetentionStanding of(List<Entry> journal, Assessment now, Retention retention) {
+    List<String> types =
+        now.mistake().isPresent()
+            ? List.of()
+            : now.reviews().stream().map(review -> review.type().id()).toList();
+    return of(Optional.empty(), end(journal, now), retention.ofCase(types), journal, Set.of());
+  }
+
+  /** Of a meeting, by {@link MeetingRecords its entries}. Notes about a case go with that case. */
+  public static RetentionStanding of(String meeting, List<Entry> entries, Retention retention) {
+    Optional<LocalDate> day = Optional.empty();
+    for (Entry entry : entries) {
+      if (entry.effective() && entry.what() instanceof MeetingCalled it) {
+        day = Optional.of(it.startsAt().day());
+      } else if (entry.effective() && entry.what() instanceof MeetingMoved it) {
+        day = Optional.of(it.startsAt().day());
+      }
+    }
+    return of(
+        Optional.of(meeting), day, retention.meetings(), entries, MeetingRecords.items(entries));
+  }
+
+  private static RetentionStanding of(
+      Optional<String> meeting,
+      Optional<LocalDate> ended,
+      Optional<KeptFor> keptFor,
+      List<Entry> entries,
+      Set<String> ofOthers) {
+    List<Erasure> personal = new ArrayList<>();
+    Optional<LocalDate> erased = Optional.empty();
+    for (Entry entry : entries) {
+      List<Erasure> its =
+          personal(entry).stream().filter(one -> !ofOthers.contains(one.field())).toList();
+      personal.addAll(its);
+      if (entry.what() instanceof RetentionEnded) {
+        erased = Optional.of(Civil.dayOf(entry.stamp().recorded()));
+      } else if (!its.isEmpty() && !(entry.what() instanceof ValuesErased)) {
+        erased = Optional.empty();
+      }
+    }
+    return new RetentionStanding(meeting, ended, keptFor, hold(entries), erased, personal);
+  }
+
+  /** What is personal in an entry and not erased. */
+  public static List<Erasure> personal(Entry entry) {
+    List<Erasure> all = new ArrayList<>();
+    new TreeMap<>(entry.what().answers())
+        .forEach(
+            (field, value) -> {
+              if (value instanceof Value.Personal it && !(it.content() instanceof Value.Erased)) {
+                all.add(new Erasure(entry.place(), field, it.id()));
+              }
+            });
+    return all;
+  }
+
+  /** The hold that stands among the entries of one record. */
+  public static Optional<Entry> hold(List<Entry> entries) {
+    return entries.stream()
+        .filter(entry -> entry.what() instanceof HoldPlaced || entry.what() instanceof HoldLifted)
+        .reduce((first, second) -> second)
+        .filter(entry -> entry.what() instanceof HoldPlaced);
+  }
+
+  /** A case ends with the last of its steps and actions. */
+  private static Optional<LocalDate> end(List<Entry> journal, Assessment now) {
+    if (now.mistake().isPresent()) {
+      return now.mistake().map(its -> its.when().day());
+    }
+    List<ActionStanding> actions = now.plan().actions();
+    if (!now.concluded()
+        || actions.stream().anyMatch(one -> one.state().isOpen() || one.state().waits())) {
+      return Optional.empty();
+    }
+    return Stream.of(
+            journal.stream().limit(1).map(entry -> entry.stamp().happened()),
+            now.reviews().stream().map(ReviewStanding::opened),
+            now.all().stream().flatMap(its -> its.steps().stream()).flatMap(s -> s.met().stream()),
+            actions.stream().flatMap(one -> one.said().stream()).map(ActionStanding.Said::when))
+        .flatMap(some -> some.map(When::day))
+        .max(Comparator.naturalOrder());
+  }
+
+  /** The last day on which it is kept. */
+  public Optional<LocalDate> until() {
+    return ended.flatMap(day -> keptFor.map(its -> its.from(day)));
+  }
+
+  /** Whether its time has passed, and it is still there. */
+  public boolean isPast(LocalDate today) {
+    return erased.isEmpty() && until().filter(today::isAfter).isPresent();
+  }
+
+  /** How its last day is counted, or why it has none. */
+  public String counted() {
+    if (keptFor.isEmpty()) {
+      return "How long it is kept is not set by this framework";
+    }
+    String from = meeting.isPresent() ? " after the meeting of " : " after the case ended on ";
+    return keptFor.get().words()
+        + ended.map(day -> from + Civil.words(day)).orElse(" after the case ends");
+  }
+
+  /** What its time says against erasing it today. */
+  public Optional<Reason> tooEarly(LocalDate today) {
+    if (erased.isPresent()) {
+      return erased.map(day -> refusal("It was erased on " + Civil.words(day) + "."));
+    }
+    if (keptFor.isEmpty()) {
+      return Optional.of(
+          refusal(counted() + ", so it is never past its time.")
+              .toMend("Say in your policy how long such records are kept."));
+    }
+    Reason reason =
+        until()
+            .map(day -> refusal("It is kept until " + Civil.words(day) + ": " + counted() + "."))
+            .orElse(refusal("The case has not ended: a step or an action is still open."));
+    return isPast(today) ? Optional.empty() : Optional.of(reason.restingOn(keptFor.get().rule()));
+  }
+
+  /** It cannot be undone, so no level of a rule and no reason lets it through. */
+  static Reason refusal(String says) {
+    return Reason.integrity("record", says);
+  }
+}

@@ -1,0 +1,97 @@
+package org.candour.web.retention;
+
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.function.Function;
+import org.candour.casework.command.Command;
+import org.candour.casework.request.Caller;
+import org.candour.casework.retention.RecordOf;
+import org.candour.casework.retention.RetentionService;
+import org.candour.casework.retention.RetentionView;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormStage;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.form.Submitted;
+import org.candour.web.form.TermsFields;
+import org.candour.web.shared.Done;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.Pages;
+import org.jspecify.annotations.Nullable;
+
+/** The page of one record and its forms: a hold at once, an erasure after a look over it. */
+record RetentionDesk(RetentionService retention, Pages pages, Caller caller, RecordOf of) {
+  private static final String REASON = "reason";
+  private static final String SURE = "sure";
+
+  Response show(@Nullable String done) {
+    return show(200, FormStage.FORM, Submitted.nothing(), List.of(), Done.words(done));
+  }
+
+  Response send(Submitted said) {
+    return said.is("do", "erase") ? erase(said) : hold(said);
+  }
+
+  private Response hold(Submitted said) {
+    List<FieldError> wrong = TermsFields.overlong(REASON, said);
+    if (!wrong.isEmpty() || !said.is("stage", "send")) {
+      return show(wrong.isEmpty() ? 200 : 422, FormStage.FORM, said, wrong, "");
+    }
+    boolean lifts = said.is("do", "lift");
+    String reason = said.text(REASON);
+    return act(
+        lifts ? new Command.LiftHold(reason) : new Command.PlaceHold(reason),
+        said,
+        now ->
+            Pages.goTo(
+                RetentionListPage.Kept.of(now.row(), caller).href(),
+                lifts ? Done.HOLD_LIFTED : Done.HELD));
+  }
+
+  private Response erase(Submitted said) {
+    if (!said.is("stage", "send")) {
+      return show(200, FormStage.CHECK, said, List.of(), "");
+    }
+    if (!said.is(SURE, "yes")) {
+      FieldError unsure = FieldError.input(SURE, "Confirm that this cannot be undone");
+      return show(422, FormStage.CHECK, said, List.of(unsure), "");
+    }
+    return act(
+        new Command.EraseRecord(),
+        said,
+        now -> Pages.goTo(RetentionListPage.address(caller), Done.RECORD_ERASED));
+  }
+
+  private Response act(
+      Command.OnRetention command, Submitted said, Function<RetentionView, Response> done) {
+    return OutcomePage.of(
+        retention.on(caller.who(), of, command, TermsFields.terms(said)),
+        done,
+        (status, reasons) ->
+            show(
+                status,
+                FormStage.FORM,
+                said,
+                reasons.stream()
+                    .map(its -> FieldError.of(its, its.field().filter(REASON::equals).orElse("")))
+                    .toList(),
+                ""));
+  }
+
+  /** Nobody is asked whether to erase what cannot be. */
+  private Response show(
+      int status, FormStage stage, Submitted said, List<FieldError> wrong, String done) {
+    RetentionView view = retention.view(caller.who(), of).orElseThrow(NotFoundException::new);
+    boolean checks = stage == FormStage.CHECK && view.against().isEmpty();
+    return pages.show(
+        status,
+        checks ? "retention/check.vm" : "retention/record.vm",
+        Page.of(caller, MenuSection.CASES, checks ? "Erase for good?" : "How long it is kept")
+            .under(Link.to(RetentionListPage.TITLE, RetentionListPage.address(caller)))
+            .failing(!wrong.isEmpty())
+            .saying(done),
+        RetentionPage.of(view, caller, said.text(REASON), wrong));
+  }
+}

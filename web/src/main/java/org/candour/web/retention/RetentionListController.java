@@ -1,0 +1,46 @@
+package org.candour.web.retention;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.casework.Casework;
+import org.candour.casework.request.Caller;
+import org.candour.casework.retention.RetentionView;
+import org.candour.web.shared.Done;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.PageCallers;
+import org.candour.web.shared.Pages;
+import org.jspecify.annotations.Nullable;
+
+/** What is past its time. For others than the business unit it is not there. */
+@Path("p/{partnership}/retention")
+@Controller
+@RequestScoped
+public class RetentionListController {
+  @Inject Casework casework;
+  @Inject PageCallers callers;
+  @Inject Pages pages;
+
+  @GET
+  public Response list(
+      @PathParam("partnership") String partnership,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    Caller caller = callers.enter(partnership, security);
+    RetentionView.Listed all =
+        casework.retention().list(caller.who()).orElseThrow(NotFoundException::new);
+    return pages.show(
+        "retention/list.vm",
+        Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE).saying(Done.words(done)),
+        RetentionListPage.of(all, caller));
+  }
+}

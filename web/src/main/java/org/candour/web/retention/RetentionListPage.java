@@ -1,0 +1,70 @@
+package org.candour.web.retention;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.request.Caller;
+import org.candour.casework.retention.RecordOf;
+import org.candour.casework.retention.RetentionView;
+import org.candour.time.Civil;
+import org.candour.web.shared.Addresses;
+import org.candour.web.shared.ReasonView;
+
+/**
+ * What is past its time, and what is on hold.
+ *
+ * @param set whether the policy says how long anything is kept
+ */
+public record RetentionListPage(boolean set, List<Kept> past, boolean more, List<Kept> held) {
+  static final String TITLE = "Records past their time";
+
+  /**
+   * A record. What it has not is empty.
+   *
+   * @param home the case or the meeting itself
+   * @param href where it is put on hold or erased
+   */
+  public record Kept(
+      String title,
+      String home,
+      String href,
+      String until,
+      String counted,
+      ReasonView rule,
+      String held,
+      String erased) {
+
+    static Kept of(RetentionView.Row row, Caller caller) {
+      String p = caller.who().partnership().value();
+      String home =
+          row.of() instanceof RecordOf.Meeting it
+              ? Addresses.of("p", p, "meetings", it.body(), it.meeting())
+              : Addresses.of("p", p, "cases", row.of().subject());
+      return new Kept(
+          row.title(),
+          home,
+          home + "/retention",
+          words(row.until()),
+          row.counted(),
+          row.rule().map(ReasonView::of).orElse(new ReasonView("", "", "", "", "")),
+          words(row.held()),
+          words(row.erased()));
+    }
+
+    private static String words(Optional<LocalDate> day) {
+      return day.map(Civil::words).orElse("");
+    }
+  }
+
+  static String address(Caller caller) {
+    return Addresses.of("p", caller.who().partnership().value(), "retention");
+  }
+
+  static RetentionListPage of(RetentionView.Listed all, Caller caller) {
+    return new RetentionListPage(
+        all.set(),
+        all.past().stream().map(row -> Kept.of(row, caller)).toList(),
+        all.more(),
+        all.held().stream().map(row -> Kept.of(row, caller)).toList());
+  }
+}

@@ -1,0 +1,48 @@
+package org.candour.web.retention;
+
+import java.util.List;
+import java.util.UUID;
+import org.candour.casework.request.Caller;
+import org.candour.casework.retention.RecordOf;
+import org.candour.casework.retention.RetentionView;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.shared.ReasonView;
+
+/**
+ * How long one record is kept, with its hold and its erasure.
+ *
+ * @param holdBy who put it on hold; empty where nobody has
+ * @param goes what an erasure removes, in words
+ * @param against why it cannot be erased today
+ * @param reason what was typed
+ */
+public record RetentionPage(
+    RetentionListPage.Kept kept,
+    boolean meeting,
+    String holdBy,
+    String holdReason,
+    String goes,
+    List<ReasonView> against,
+    String reason,
+    String key,
+    ErrorSummary wrong) {
+
+  static RetentionPage of(
+      RetentionView view, Caller caller, String reason, List<FieldError> wrong) {
+    return new RetentionPage(
+        RetentionListPage.Kept.of(view.row(), caller),
+        view.row().of() instanceof RecordOf.Meeting,
+        view.hold().map(RetentionView.Hold::by).orElse(""),
+        view.hold().map(RetentionView.Hold::reason).orElse(""),
+        counted(view.answers(), "personal answer") + " and " + counted(view.files(), "file"),
+        ReasonView.of(view.against()),
+        reason,
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  private static String counted(int count, String what) {
+    return count + " " + what + (count == 1 ? "" : "s");
+  }
+}
