@@ -273,6 +273,7 @@ class RetentionTest {
     Unit unit = Unit.on(db, PAST);
     RetentionService retention = unit.casework().retention();
     new Panel(db, TestStore.NOW).holds("scrutineer", "council");
+    new Panel(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
     Who scrutineer = unit.who("scrutineer");
     assertEquals(Optional.empty(), retention.list(scrutineer));
     assertEquals(Optional.empty(), retention.view(scrutineer, its));
@@ -280,7 +281,6 @@ class RetentionTest {
         "The business unit puts records on hold, and erases them.",
         refused(retention.on(scrutineer, its, ERASE, Terms.now())).get(0));
 
-    new Panel(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
     Who other = unit.who("other");
     Command.OnAccess conflict = new Command.DeclareConflict(other.person(), "A neighbour.");
     done(unit.casework().access().on(other, its.reference(), conflict, Terms.now()));

@@ -4,6 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.config.form.PartForm;
+import org.candour.config.form.RuleForm;
+import org.candour.config.form.Sent;
+import org.candour.config.form.Manuscript;
+import org.candour.config.edit.Edits;
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.plain.Markdown;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("How long records are kept")
 class RetentionPartTest {
   private static final String TEXT = new String(Catalogue.text(Catalogue.example()), UTF_8);
+  private static final String SILENT = TEXT.replaceFirst("(?s)\nretention:.*?\n\n", "\n");
 
   private static ReadFramework read(String text) {
     return new FrameworkReader().read(text.getBytes(UTF_8));
@@ -44,7 +51,7 @@ class RetentionPartTest {
     String words = Markdown.of(plain(TEXT));
     assertTrue(words.contains("A case with “Joint Review” is kept for 25 years after it ended."));
     assertTrue(words.contains("Not set by this framework for cases without a review"));
-    String silent = Markdown.of(plain(TEXT.replaceFirst("(?s)\nretention:.*?\n\n", "\n")));
+    String silent = Markdown.of(plain(SILENT));
     assertTrue(silent.matches("(?s).*How long records are kept\\W+Not set by this framework.*"));
   }
 
@@ -54,6 +61,28 @@ class RetentionPartTest {
     List<PolicyChanges.Changed> all = PolicyChanges.between(plain(TEXT), longer).all();
     assertEquals(1, all.size());
     assertTrue(all.get(0).is().get(0).contains("kept for 90 months after its day"));
+  }
+
+  @Test
+  void is_said_by_a_form_where_the_policy_was_silent() {
+    Manuscript text = Manuscript.of(SILENT).orElseThrow();
+    Map<String, List<String>> said =
+            Map.of(
+                "kept-for", List.of("7 years"),
+                RuleForm.SAYS, List.of("Seven years."),
+                RuleForm.DOCUMENT, List.of("Compact"),
+                RuleForm.LEVEL, List.of("refuse"));
+ Sent sent = name -> said.getOrDefault(name, List.of());
+    for (PartForm form :
+        List.of(
+            PartForm.adding(text, "retention.cases", "cases kept"),
+            PartForm.of(text, "retention.meetings", "record kept"))) {
+      assertEquals(List.of(), form.wrong(sent));
+      String words = Markdown.of(plain(Edits.on(SILENT, form.edits(sent))));
+      assertTrue(words.contains("is kept for 7 years"), form.at());
+    }
+    PartForm untouched = PartForm.of(text, "retention", "retention");
+    assertEquals(List.of(), read(Edits.on(SILENT, untouched.edits(name -> List.of()))).defects());
   }
 
   @Test

@@ -26,6 +26,8 @@ class RetentionIT extends BrowserTest {
     v.open("/policy/draft/part?at=retention.cases%20without%20a%20review");
     v.answer("kept-for", "1 month");
     v.answer("rule-says", "A case that was opened by mistake is kept for a month.");
+    v.answer("rule-document", "Framework");
+    v.answer("rule-level", "refuse");
     screenshot(page, "retention-policy-form");
     v.press("Save");
     v.says("is kept for 1 month after it ended");

@@ -166,7 +166,7 @@ public record PartForm(
   private List<Edit> changed(Map<String, Object> now) {
     Optional<Object> before = text.layout().value(at);
     if (before.isEmpty()) {
-      return List.of(new Edit.Add(Manuscript.above(at), Optional.of(Manuscript.last(at)), now));
+      return List.of(first(at, now));
     }
     String alone = alone();
     boolean isPlain = before.get() instanceof String && now.keySet().equals(Set.of(alone));
@@ -242,9 +242,15 @@ public record PartForm(
   }
 
   private Edit into(Object all) {
-    return text.layout().has(at)
-        ? new Edit.Put(at, all)
-        : new Edit.Add(Manuscript.above(at), Optional.of(Manuscript.last(at)), all);
+    return text.layout().has(at) ? new Edit.Put(at, all) : first(at, all);
+  }
+
+  /** Writes what is not there yet, with the parts above it that are not there either. */
+  private Edit first(String path, Object value) {
+    String above = Manuscript.above(path);
+    return above.isEmpty() || text.layout().has(above)
+        ? new Edit.Add(above, Optional.of(Manuscript.last(path)), value)
+        : first(above, Map.of(Manuscript.last(path), value));
   }
 
   private static boolean named(Map<?, ?> schema) {
