@@ -42,6 +42,7 @@ public final class FrameworkNames {
       case Happening.Recommended.TEXT -> "Recommendation";
       case Happening.ActionAgreed.TEXT -> "What is to be done";
       case Happening.ActionReported.TEXT -> "What was done";
+      case "reason", "why" -> "Reason";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";
       default -> id;

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.edit.Edits;
+import org.candour.config.form.Manuscript;
 import org.candour.config.form.PartForm;
 import org.candour.config.form.RuleForm;
 import org.candour.config.form.Sent;
-import org.candour.config.form.Manuscript;
-import org.candour.config.edit.Edits;
-import java.util.Map;
-import java.util.List;
-import java.util.Optional;
 import org.candour.config.plain.Markdown;
 import org.candour.config.plain.PlainPolicy;
 import org.candour.config.plain.PolicyChanges;
@@ -67,12 +67,16 @@ class RetentionPartTest {
   void is_said_by_a_form_where_the_policy_was_silent() {
     Manuscript text = Manuscript.of(SILENT).orElseThrow();
     Map<String, List<String>> said =
-            Map.of(
-                "kept-for", List.of("7 years"),
-                RuleForm.SAYS, List.of("Seven years."),
-                RuleForm.DOCUMENT, List.of("Compact"),
-                RuleForm.LEVEL, List.of("refuse"));
- Sent sent = name -> said.getOrDefault(name, List.of());
+        Map.of(
+            "kept-for",
+            List.of("7 years"),
+            RuleForm.SAYS,
+            List.of("Seven years."),
+            RuleForm.DOCUMENT,
+            List.of("Compact"),
+            RuleForm.LEVEL,
+            List.of("refuse"));
+    Sent sent = name -> said.getOrDefault(name, List.of());
     for (PartForm form :
         List.of(
             PartForm.adding(text, "retention.cases", "cases kept"),

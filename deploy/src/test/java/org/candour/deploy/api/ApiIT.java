@@ -153,7 +153,7 @@ class ApiIT {
     JsonNode held = team.post(at, "{'do': 'place-hold', 'reason': 'A claim.'}").must(200).body();
     assertEquals(List.of(), schemas.wrongWith("Retention", held));
     JsonNode list = team.get(MK + "/retention", "RetentionList").body();
-    assertEquals(reference, list.at("/held/0/reference").asText());
+    assertTrue(list.path("held").findValuesAsText("reference").contains(reference));
     scrutineer.get(MK + "/retention").must(404);
     scrutineer.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(403);
     team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(200);

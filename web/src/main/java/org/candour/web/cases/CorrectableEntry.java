@@ -16,6 +16,9 @@ public record CorrectableEntry(CaseView view, Entry entry) {
       Set.of(
           Corrected.class,
           Happening.ValuesErased.class,
+          Happening.HoldPlaced.class,
+          Happening.HoldLifted.class,
+          Happening.RetentionEnded.class,
           Happening.GoesByVersion.class,
           Happening.AttendanceCorrected.class,
           Happening.CaseOpened.class);
