@@ -64,6 +64,7 @@ import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
 import org.candour.api.record.RefusalsResource;
 import org.candour.api.returns.AgencyMailsResource;
+import org.candour.api.retention.RetentionResource;
 import org.candour.api.returns.ReturnResource;
 import org.candour.api.sandbox.SandboxResource;
 import org.candour.api.scrutiny.ComparisonResource;
@@ -135,6 +136,7 @@ public class ApiApplication extends Application {
         ClosuresResource.class,
         MailResource.class,
         CallbacksResource.class,
+        RetentionResource.class,
         PeopleResource.class,
         JoinResource.class,
         ProblemsResource.class,
