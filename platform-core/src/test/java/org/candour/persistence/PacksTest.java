@@ -42,8 +42,8 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
-import org.candour.printing.PdfChecker;
 import org.candour.printing.Passage;
+import org.candour.printing.PdfChecker;
 import org.candour.proof.Octets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -254,6 +254,15 @@ class PacksTest {
     ReturnAt at = new ReturnAt(ground.reference(), "review-1", "returns", "police");
     assertTrue(read(ground, at).isEmpty());
     ground.seenBy("nurse", 1);
+    assertTrue(read(ground, at).isPresent());
+  }
+
+  @Test
+  void counts_as_read_also_for_whoever_only_asks_for_its_pdf(TestStore db) {
+    Ground ground = Ground.on(db);
+    ground.makes();
+    ReturnAt at = new ReturnAt(ground.reference(), "review-1", "returns", "police");
+    assertTrue(ground.desk().ask(ground.panel().who("nurse"), ground.of(), 1).isPresent());
     assertTrue(read(ground, at).isPresent());
   }
 

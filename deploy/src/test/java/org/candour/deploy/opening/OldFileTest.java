@@ -118,7 +118,8 @@ class OldFileTest {
     String file = office.begun(office.inForce()).policy().text();
     String old = OwnDatabase.TEXTS.framework(Octets.utf8(file)).changes();
     Command.ProposeText proposed =
-        new Command.ProposeText(file.replace(SCHOOLS, "All schools"), Optional.empty(), FEBRUARY, old, false);
+        new Command.ProposeText(
+            file.replace(SCHOOLS, "All schools"), Optional.empty(), FEBRUARY, old, false);
     String sent = done(office.version(ANN, proposed)).policy().orElseThrow().text();
     String says = OwnDatabase.TEXTS.framework(Octets.utf8(sent)).changes();
     assertTrue(says.startsWith("Changes in “"), says);

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.deploy.launch.RunningService;
 
 /** One database server of a {@link GaleraCluster}. */
 final class GaleraServer {

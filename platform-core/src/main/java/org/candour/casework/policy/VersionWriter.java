@@ -30,8 +30,8 @@ import org.candour.journal.Happening;
 import org.candour.journal.Happening.PolicyReturned;
 import org.candour.proof.Octets;
 import org.candour.rule.Reason;
-import org.candour.rule.Sentence;
 import org.candour.rule.Rule;
+import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -163,7 +163,9 @@ record VersionWriter(DraftDesk desk, Change change) {
     return sent(draft, it.from(), ownSummary(draft, it.summary()));
   }
 
-  /** A file often still says what an earlier version changed. Whoever approves must not read that. */
+  /**
+   * A file often still says what an earlier version changed. Whoever approves must not read that.
+   */
   private String ownSummary(DraftRow draft, String given) {
     boolean old =
         desk.request().data().history().versions().stream()
@@ -177,7 +179,9 @@ record VersionWriter(DraftDesk desk, Change change) {
             .map(sentence -> "“" + sentence.chapter() + "”")
             .distinct()
             .toList();
-    return chapters.isEmpty() ? "No sentence is changed." : "Changes in " + Sentence.and(chapters) + ".";
+    return chapters.isEmpty()
+        ? "No sentence is changed."
+        : "Changes in " + Sentence.and(chapters) + ".";
   }
 
   private int sent(DraftRow draft, LocalDate from, String summary) {
