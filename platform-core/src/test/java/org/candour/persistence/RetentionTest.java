@@ -203,7 +203,7 @@ class RetentionTest {
   @Test
   void is_never_past_its_time_where_the_policy_is_silent(TestStore db) {
     RecordOf.Case its = ended(db);
-    Unit silent = new Unit(db, Instant.parse("2036-01-01T12:00:00Z"), Retention.notSet());
+    Unit silent = new Unit(db, Instant.parse("2099-01-01T12:00:00Z"), Retention.notSet());
     assertEquals(new RetentionView.Listed(false, List.of(), false, List.of()), silent.list());
     assertEquals(
         List.of("How long it is kept is not set by this framework, so it is never past its time."),

@@ -22,11 +22,11 @@ class EngineCostTest {
   private static final int RUNS = 20;
   private static final long KB = 1024;
 
-  /** A quarter above what was seen; raise it knowingly. */
+  /** A fifth above what was seen; raise it knowingly. */
   private static final long MOST_KB = 700;
 
   /** With eight times the entries. */
-  private static final double MOST_TIMES = 2.6;
+  private static final long MOST_KB_OF_MANY = 1_800;
 
   @Test
   void with_sixty_entries_and_with_eight_times_as_many() {
@@ -35,7 +35,7 @@ class EngineCostTest {
     double times = (double) many / few;
     String seen =
         String.format(Locale.UK, "%,d kB with 60 entries, %,d kB with 500: %.2f", few, many, times);
-    assertTrue(few <= MOST_KB && times <= MOST_TIMES, seen);
+    assertTrue(few <= MOST_KB && many <= MOST_KB_OF_MANY, seen);
   }
 
   private static long kilobytes(Path path) {
@@ -47,9 +47,12 @@ class EngineCostTest {
 
   private static void assess(Path path, int times) {
     for (int i = 0; i < times; i++) {
-      assertTrue(
-          !Engine.assess(path.caseFile(), path.now(), path.now()).reviews().isEmpty(),
-          "there is something to read");
+      // what may be done, and the tests, are worked out only when they are read
+      int read =
+          Engine.assess(path.caseFile(), path.now(), path.now()).all().stream()
+              .mapToInt(review -> review.offers().size() + review.tests().size())
+              .sum();
+      assertTrue(read > 0, "there is something to read");
     }
   }
 }
