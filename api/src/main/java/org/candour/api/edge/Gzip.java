@@ -26,13 +26,17 @@ public class Gzip implements ContainerResponseFilter, WriterInterceptor {
   private static final Pattern TAKEN =
       Pattern.compile("(?i)gzip(\\s*;\\s*q=(1|0\\.0*[1-9])[.0-9]*)?");
 
-  /** A problem repeats what was sent, so it goes as it is. */
+  /**
+   * A problem repeats what was sent, so it goes as it is. Its headers are the same everywhere too,
+   * so that they tell nothing of what is there.
+   */
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext answer) {
+    if (answer.getStatus() >= Response.Status.BAD_REQUEST.getStatusCode()) {
+      return;
+    }
     answer.getHeaders().add(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
-    if (answer.hasEntity()
-        && answer.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL
-        && taken(request.getHeaderString(HttpHeaders.ACCEPT_ENCODING))) {
+    if (answer.hasEntity() && taken(request.getHeaderString(HttpHeaders.ACCEPT_ENCODING))) {
       answer.getHeaders().putSingle(HttpHeaders.CONTENT_ENCODING, GZIP);
     }
   }

@@ -44,6 +44,10 @@ record Answer(int status, String head, String body) {
   /** The seed of a sample, which a form offers afresh each time. */
   private static final Pattern SEED = Pattern.compile("(?<=id=\"seed\"[^>]{0,99}value=\")\\d{8}");
 
+  /** The hash of a text that is tried: it is another for each word that was put into the text. */
+  private static final Pattern TRIED =
+      Pattern.compile("(?<=\\{\"state\":\"[a-z]{1,9}\",\"sha256\":\")[0-9a-f]{64}");
+
   static Answer of(HttpResponse<String> answer) {
     TreeMap<String, String> head = new TreeMap<>();
     answer
@@ -67,7 +71,7 @@ record Answer(int status, String head, String body) {
     String named = MOMENT.matcher(KEY.matcher(text).replaceAll("a key")).replaceAll("a moment");
     String unended = ENDS.matcher(named).replaceAll("the end of the session");
     String unnamed = REFERENCE.matcher(unended).replaceAll("a reference");
-    String seeded = SEED.matcher(unnamed).replaceAll("a seed");
+    String seeded = TRIED.matcher(SEED.matcher(unnamed).replaceAll("a seed")).replaceAll("a hash");
     return seeded.contains("What was refused")
         ? REFUSED.matcher(seeded).replaceAll("of all that was refused")
         : seeded;

@@ -40,8 +40,8 @@ record Involved(Cast cast, String base, String reference, String mark) {
     String one = named("Robin");
     String two = named("Sam");
     all.putAll(appointed(one, agency));
-    all.putAll(invited(agency));
     all.put("people/erase:place", lastNamed());
+    all.putAll(invited(agency));
     say("declare-conflict", two, ", 'reason': 'MARK is a relative.'");
     all.putAll(answering(named("Alex")));
     Belongings.post(
