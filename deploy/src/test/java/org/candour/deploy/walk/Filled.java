@@ -28,6 +28,9 @@ record Filled(Description description, String what, JsonNode schema) implements 
     Map<String, JsonNode> parts = new LinkedHashMap<>();
     Set<String> needed = new TreeSet<>();
     gather(wanted, parts, needed);
+    if (what.equals("keepOwnNote")) {
+      needed.add("text"); // only a note that is there already goes without
+    }
     if (!parts.isEmpty()) {
       ObjectNode all = JSON.createObjectNode();
       parts.forEach(

@@ -106,9 +106,16 @@ record Filling(
   private List<Asked> everything() {
     List<Asked> all = new ArrayList<>(operations);
     routes.all().forEach(route -> all.add(withLinks(route)));
+    // minutes are asked for as they were sent, before anything changes them or their meeting
+    all.sort(Comparator.comparing(asked -> !isOfSentMinutes(asked)));
     // nothing is left of a case that was opened by mistake, so that comes last
     all.sort(Comparator.comparing(asked -> asked.what().equals("recordOnCase set-aside")));
     return all;
+  }
+
+  private static boolean isOfSentMinutes(Asked asked) {
+    return asked.what().equals("recordOnMinutes write-minutes")
+        || asked.template().endsWith("/minutes/versions/{version}/erase");
   }
 
   private Asked withLinks(Asked route) {

@@ -57,7 +57,9 @@ final class Findings {
     return kept.isEmpty()
         ? ""
         : kept.size()
-            + " findings, of which these come first:\n"
+            + " findings, "
+            + kept.stream().filter(one -> one.startsWith("LEAK")).count()
+            + " of them leaks. These come first:\n"
             + String.join("\n", kept.subList(0, Math.min(SHOWN, kept.size())));
   }
 }

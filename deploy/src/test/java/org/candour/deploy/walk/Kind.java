@@ -67,7 +67,7 @@ enum Kind {
           like.equals(like.toLowerCase(Locale.ROOT))
               ? "nowhere-at-all"
               : like.substring(0, like.length() - 3) + "Q9Q";
-      case PERSON -> "nobody-at-all";
+      case PERSON -> like.startsWith("invited ") ? "invited " + "0".repeat(26) : "nobody-at-all";
       case OF_FRAMEWORK -> "nothing-at-all";
       case COMMON -> like;
     };

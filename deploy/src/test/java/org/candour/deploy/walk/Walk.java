@@ -105,7 +105,7 @@ final class Walk {
               && answer.body().isEmpty();
       Answer nothing =
           ask.ofInterface() ? ofInterface : ask.method().equals("POST") ? sent(who, ask) : ofPages;
-      if (!atTheDoor && !answer.equals(nothing)) {
+      if (!atTheDoor && !answer.timeless().equals(nothing.timeless())) {
         findings.add("NOT AS WHAT IS NOT THERE", who, ask, answer.against(nothing));
       }
     }
@@ -123,7 +123,9 @@ final class Walk {
       Values mixed = other.values().with("partnership", home.partnership());
       Ask inOurs = asked.with(mixed, other.values(), Set.of());
       Answer answer = findings.send(who, inOurs, hidden);
-      if (asked.path().stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
+      // whoever may not do it at all is told so, whichever record they name: one that never was too
+      boolean notTheirs = answer.status() == 403;
+      if (!notTheirs && asked.path().stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
         usual.mustBeNothing(who, inOurs, answer);
       } else {
         compare(who, asked, answer, inOurs, mixed, other);
