@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.candour.config.Catalogue;
+import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -568,7 +569,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("write-minutes:part", "other-business");
     all.put("minutes/parts:part", "other-business");
     all.put("write-minutes:text", "A few words.");
-    all.put("write-minutes:seen", nothing);
+    all.put("write-minutes:seen", Octets.utf8("A note.").sha256().hex().substring(0, 16));
     for (String where : List.of("getMinutes", "minutes/versions")) {
       all.put(where + ":version", "1");
     }
