@@ -27,7 +27,10 @@ final class UnknownCommand {
     if (first.equals("--help") || first.equals("help")) {
       return Optional.of(USE);
     }
-    if (first.isEmpty() || first.startsWith("-")) {
+    // a script may say a word such as "start", with flags: that has always started the service
+    boolean alone =
+        arguments.stream().skip(1).findFirst().map(it -> it.startsWith("-")).orElse(true);
+    if (first.startsWith("-") || (alone && !OF_A_POLICY.contains(first))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -31,5 +31,7 @@ class UnknownCommandTest {
   @DisplayName("is not there where the service is to start")
   void none() {
     assertEquals(Optional.empty(), UnknownCommand.in(List.of()));
+    assertEquals(Optional.empty(), UnknownCommand.in(List.of("start")));
+    assertEquals(Optional.empty(), UnknownCommand.in(List.of("run", "--port", "8080")));
   }
 }
