@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A migration takes nothing from the release before")
 class MigrationsTest {
   private static final int FIRST = 39;
+  private static final int FIRST_INVISIBLE = 42;
+  private static final Pattern WIDENS =
+      Pattern.compile("(?i)\\badd\\s+column\\b(?!([^,;(]|\\([^)]*\\))*\\binvisible\\b)");
   private static final Pattern NAME = Pattern.compile("V(\\d+)__.*\\.sql");
   private static final Pattern TAKES =
       Pattern.compile(
@@ -30,7 +33,18 @@ class MigrationsTest {
   void neither_a_column_nor_the_chance_to_leave_one_out() throws Exception {
     List<Path> all = migrations();
     assertFalse(all.isEmpty());
-    assertEquals(List.of(), all.stream().filter(MigrationsTest::takes).toList());
+    assertEquals(List.of(), all.stream().filter(file -> has(file, TAKES)).toList());
+  }
+
+  /** The driver keeps how wide the answer to a statement was, and fails when it has grown. */
+  @Test
+  void nor_the_width_of_all_columns_of_a_table() throws Exception {
+    assertEquals(
+        List.of(),
+        migrations().stream()
+            .filter(file -> number(file) >= FIRST_INVISIBLE && has(file, WIDENS))
+            .toList(),
+        "Add a column as invisible, and name it where it is read.");
   }
 
   private static List<Path> migrations() throws IOException, URISyntaxException {
@@ -46,9 +60,9 @@ class MigrationsTest {
     return name.matches() ? Integer.parseInt(name.group(1)) : 0;
   }
 
-  private static boolean takes(Path file) {
+  private static boolean has(Path file, Pattern what) {
     try {
-      return TAKES.matcher(Files.readString(file)).find();
+      return what.matcher(Files.readString(file)).find();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
