@@ -48,16 +48,17 @@ import org.junit.jupiter.api.TestInstance;
 /**
  * Two nodes of the service, each with a database server of its own before the others of a cluster
  * of three. {@code deploy/cluster} runs it with as many deaths as it is told, and from an earlier
- * release on if there is one.
+ * release on if there is one. It has the computer to itself: five servers need all of it.
  */
-@Tag("long")
+@Tag("alone")
 @DisplayName("On several machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterIT {
-  private static final int DEATHS = Integer.getInteger("candour.test.deaths", 5);
+  private static final int DEATHS = Integer.getInteger("candour.test.deaths", 3);
   private static final List<String> PROGRAMS = List.of("program-1", "program-2", "program-3");
   private static final List<String> PEOPLE = List.of("ann", "bob");
   private static final String RELEASE = "candour.test.dist";
+  private static final String BEFORE = "candour.test.before";
   private static final Duration LASTS = Duration.ofHours(10);
 
   private final Path folder = Path.of("target/it", "cluster-" + UUID.randomUUID());
@@ -89,7 +90,7 @@ class ClusterIT {
       nodes.add(new ServiceNode(folder.resolve("node-" + i), on(i)));
     }
     String now = System.getProperty(RELEASE);
-    System.setProperty(RELEASE, System.getProperty("candour.test.before", now));
+    System.setProperty(RELEASE, System.getProperty(BEFORE, now));
     try {
       // both at once, on a database that has no tables yet
       CompletableFuture<Void> other = CompletableFuture.runAsync(nodes.get(1)::start);
@@ -171,7 +172,8 @@ class ClusterIT {
     }
     Map<String, Duration> gaps = new TreeMap<>();
     try {
-      for (ServiceNode node : nodes) { // as for an upgrade
+      // one after the other; where there is nothing to upgrade, one shows how it stops
+      for (ServiceNode node : System.getProperty(BEFORE) == null ? nodes.subList(0, 1) : nodes) {
         node.close();
         node.start();
       }

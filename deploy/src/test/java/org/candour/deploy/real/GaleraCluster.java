@@ -28,6 +28,19 @@ final class GaleraCluster implements AutoCloseable {
   private static final Path LIBRARY = UNPACKED.resolve("usr/lib/galera/libgalera_smm.so");
   private static final String SCRIPT = "wsrep_sst_copy";
 
+  /** By the lists of packages that this computer has, or else by fresh ones of its own. */
+  private static final String FETCH =
+      """
+      apt="apt-get -qq -o APT::Sandbox::User="
+      if ! $apt download galera-4; then
+        mkdir -p lists/partial
+        apt="$apt -o Dir::State::Lists=$(pwd)/lists -o Dir::Cache=$(pwd)"
+        $apt update
+        $apt download galera-4
+      fi
+      dpkg-deb -x galera-4_*.deb .
+      """;
+
   private final Path programs =
       Path.of(System.getProperty("candour.test.dist"), "mariadb").toAbsolutePath();
   private final Path folder;
@@ -68,15 +81,10 @@ final class GaleraCluster implements AutoCloseable {
     if (!Files.exists(LIBRARY)) {
       Files.createDirectories(UNPACKED);
       Process fetched =
-          new ProcessBuilder(
-                  "sh", "-ec", "apt-get -q download galera-4 && dpkg-deb -x galera-4_*.deb .")
-              .directory(UNPACKED.toFile())
-              .inheritIO()
-              .start();
+          new ProcessBuilder("sh", "-ec", FETCH).directory(UNPACKED.toFile()).inheritIO().start();
       if (fetched.waitFor() != 0) {
         throw new IOException(
-            "Debian's package galera-4 could not be fetched. It needs apt-get, and the lists of"
-                + " packages that “apt-get update” brings.");
+            "Debian's package galera-4 could not be fetched. It needs apt-get and dpkg-deb.");
       }
     }
   }
