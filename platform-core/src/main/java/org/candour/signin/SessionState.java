@@ -14,6 +14,9 @@ public record SessionState(PersonId person, Standing standing, Instant ends, boo
   /** The name under which a request carries it, once its cookie has been looked at. */
   public static final String OF_REQUEST = SessionState.class.getName();
 
+  /** The name under which it carries why that could not be done: the database did not answer. */
+  public static final String NOT_KNOWN = OF_REQUEST + ".notKnown";
+
   /** Signed in, or why no longer. */
   public enum Standing {
     SIGNED_IN,

@@ -18,6 +18,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.casework.store.LostRace;
+import org.candour.casework.store.StoreAway;
 import org.candour.edge.Rejection;
 import org.candour.edge.RejectionLog;
 import org.candour.edge.SessionCookie;
@@ -102,8 +104,14 @@ public class SessionOrBearer implements HttpAuthenticationMechanism {
   private Optional<SessionState> presence(HttpServletRequest request, String path) {
     Sessions all = java.util.Objects.requireNonNull(sessions);
     boolean onlyLooking = path.equals(ONLY_LOOKING) && request.getMethod().equals("GET");
-    return SessionCookie.in(request)
-        .flatMap(secret -> onlyLooking ? all.look(secret) : all.enter(secret));
+    try {
+      return SessionCookie.in(request)
+          .flatMap(secret -> onlyLooking ? all.look(secret) : all.enter(secret));
+    } catch (StoreAway | LostRace away) {
+      // thrown here it would be the server's to answer, which knows nothing of the form
+      request.setAttribute(SessionState.NOT_KNOWN, away);
+      return Optional.empty();
+    }
   }
 
   private HttpAuthenticationMechanism verifying() {

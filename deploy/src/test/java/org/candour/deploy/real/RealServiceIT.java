@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.candour.casework.secret.Secret;
 import org.candour.deploy.api.Client;
 import org.candour.deploy.api.Schemas;
 import org.candour.deploy.launch.RunningService;
@@ -149,6 +151,32 @@ class RealServiceIT {
     }
     assertEquals(404, asked("/api/partnerships/dudley").statusCode());
     assertEquals(200, asked("/health/ready").statusCode());
+  }
+
+  /** Not even who they are can be looked up. */
+  @Test
+  void while_the_database_hangs_a_form_waits_on_the_page_and_nobody_is_signed_out()
+      throws Exception {
+    HttpRequest form =
+        HttpRequest.newBuilder(
+                service
+                    .api()
+                    .resolve("/p/" + RealService.PARTNERSHIP + "/people/retention?who=ann"))
+            .header("Cookie", "__Host-candour=" + Secret.made().words())
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .timeout(Duration.ofSeconds(15))
+            .POST(HttpRequest.BodyPublishers.ofString("reason=An+hour+of+writing"))
+            .build();
+    try (Connection owner = service.database().asOwner();
+        Statement hanging = owner.createStatement()) {
+      hanging.execute("lock tables sign_in_session write");
+      HttpResponse<String> page = HTTP.send(form, HttpResponse.BodyHandlers.ofString());
+      assertEquals(503, page.statusCode(), page.body());
+      assertEquals("5", page.headers().firstValue("Retry-After").orElse(""));
+      assertTrue(page.body().contains("name=\"reason\" value=\"An hour of writing\""), page.body());
+      assertTrue(page.body().contains("Send it again"), page.body());
+    }
+    assertEquals(303, HTTP.send(form, HttpResponse.BodyHandlers.discarding()).statusCode());
   }
 
   private HttpResponse<String> asked(String path) throws Exception {

@@ -2,6 +2,7 @@ package org.candour.web.shared;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -42,14 +43,18 @@ public class FailurePages implements ExceptionMapper<Throwable> {
     }
     if (away(failure)) {
       LOG.warning("the database did not answer in time");
-      ProblemPage.Resend again =
-          request == null ? ProblemPage.Resend.NOTHING : ProblemPage.Resend.of(request);
-      return Response.fromResponse(page(ProblemPage.away(again)))
+      return Response.fromResponse(page(away()))
           .header(HttpHeaders.RETRY_AFTER, StoreAway.SECONDS)
           .build();
     }
     LOG.log(Level.SEVERE, "page failed", LoggedFault.of(failure));
     return page(ProblemPage.ours());
+  }
+
+  private ProblemPage away() {
+    return request != null && request.getMethod().equals(HttpMethod.POST)
+        ? ProblemPage.away(ProblemPage.Resend.of(request))
+        : ProblemPage.away();
   }
 
   private static boolean away(Throwable failure) {

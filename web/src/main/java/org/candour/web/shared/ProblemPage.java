@@ -16,6 +16,8 @@ import org.candour.edge.RequestId;
  */
 public record ProblemPage(
     int status, String title, List<String> paragraphs, List<String> texts, Resend again) {
+  private static final String AWAY = "The records cannot be reached just now";
+
   public ProblemPage {
     paragraphs = List.copyOf(paragraphs);
     texts = List.copyOf(texts);
@@ -67,13 +69,23 @@ public record ProblemPage(
             "If it goes on, tell the people who run the service."));
   }
 
-  /** The database does not answer. What was sent waits on the page. */
+  /** The database does not answer. */
+  static ProblemPage away() {
+    return new ProblemPage(
+        503,
+        AWAY,
+        List.of("Wait a minute, then open the page again. Nothing that was saved is lost."));
+  }
+
+  /** The same for a form. It waits on the page; with files, which no page holds, in the browser. */
   static ProblemPage away(Resend again) {
     return new ProblemPage(
         503,
-        "The records cannot be reached just now",
+        AWAY,
         again.fields().isEmpty()
-            ? List.of("Wait a minute, then open the page again. Nothing that was saved is lost.")
+            ? List.of(
+                "Your browser still has what you sent, with its files. Wait a minute, then reload this page and agree to send it again.",
+                "Do not close this page before that.")
             : List.of(
                 "What you sent is kept on this page. Wait a minute, then send it again. It is saved"
                     + " once, however often you send it.",

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.casework.store.opening.SandboxId;
 import org.candour.edge.FormParts;
+import org.candour.edge.LongBody;
 import org.candour.signin.SessionState;
 import org.candour.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,10 @@ public class SignInFirst implements ContainerRequestFilter, ContainerResponseFil
 
   @Override
   public void filter(ContainerRequestContext request) {
+    if (http.getAttribute(SessionState.NOT_KNOWN) instanceof RuntimeException away) {
+      LongBody.throwAway(request.getEntityStream());
+      throw away; // they are not signed out for that
+    }
     if (open() || request.getSecurityContext().getUserPrincipal() != null) {
       return;
     }
