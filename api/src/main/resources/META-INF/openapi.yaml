@@ -1140,6 +1140,12 @@ paths:
           in: query
           description: Only what the signed-in person owes.
           schema: { type: boolean, default: false }
+        - name: capped
+          in: query
+          description: >-
+            Count no further than 1,000, or the page after this one, so that the answer is as quick with
+            any number of cases. A count of 1,001 then means more than 1,000, and `more` says the same of `total`.
+          schema: { type: boolean, default: false }
         - $ref: "#/components/parameters/page"
       responses:
         "200":
@@ -1566,6 +1572,62 @@ paths:
       operationId: retainMeeting
       tags: [retention]
       summary: Put a meeting on hold, lift the hold, or erase it
+      description: "For the business unit. `do` says which. Takes at most 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/RetentionEntry" }
+            examples:
+              hold:
+                summary: Keep it for an inquiry
+                value: { do: place-hold, reason: The inquiry has asked for it. }
+              erase:
+                summary: Erase it for good
+                value: { do: erase-record, confirm: cannot be undone }
+      responses:
+        "200":
+          description: How it stands now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Retention" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention/people:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: person, in: query, required: true, description: "Their id, as the list of people has it.", schema: { type: string } }
+    get:
+      operationId: getRetentionOfPerson
+      tags: [retention]
+      summary: How long what is known of a person is kept, its hold, and what erasing it would remove
+      description: For the business unit; 404 for others.
+      responses:
+        "200":
+          description: How it stands.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Retention" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/retention/people/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: person, in: query, required: true, description: "Their id, as the list of people has it.", schema: { type: string } }
+    post:
+      operationId: retainPerson
+      tags: [retention]
+      summary: Put what is known of a person on hold, lift the hold, or erase it
       description: "For the business unit. `do` says which. Takes at most 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
@@ -4011,7 +4073,7 @@ components:
         held: { type: array, description: "All that is on hold, past its time or not.", items: { $ref: "#/components/schemas/KeptRecord" } }
     KeptRecord:
       type: object
-      description: A case, with its `reference`, or a meeting, with `body` and `meeting`.
+      description: A case, with its `reference`, a meeting, with `body` and `meeting`, or a `person`.
       required: [title, counted]
       additionalProperties: false
       properties:
@@ -4019,7 +4081,8 @@ components:
         reference: { type: string }
         body: { type: string }
         meeting: { type: string }
-        until: { type: string, format: date, description: "The last day on which it is kept. Left out while a case goes on, and where the policy is silent." }
+        person: { type: string }
+        until: { type: string, format: date, description: "The last day on which it is kept. Left out while a case goes on or somebody has not left, and where the policy is silent." }
         counted: { type: string, description: "How that day is counted, or why there is none." }
         rule: { $ref: "#/components/schemas/Rule" }
         held: { type: string, format: date, description: Since when it is on hold. }
@@ -4870,6 +4933,7 @@ components:
         page: { type: integer }
         pages: { type: integer }
         total: { type: integer, format: int64 }
+        more: { type: boolean, description: "Only with `capped`: whether there is more than `total`." }
         meetings: { type: array, items: { $ref: "#/components/schemas/MeetingRow" } }
         requests: { type: array, description: Requests to open a case that wait for the business unit; empty for others., items: { $ref: "#/components/schemas/WaitingRequest" } }
         toConfirm: { type: array, description: "Meetings of which the caller has not said whether their record is right: send `answer-record`.", items: { $ref: "#/components/schemas/MeetingToConfirm" } }

@@ -22,6 +22,13 @@ public record ListService(QueryRunner queries) {
         .orElseGet(WorkLists::nothing);
   }
 
+  /** The same, where it is said of very many that there are more, and not how many. */
+  public Lists.Work workCapped(Who who, boolean mineOnly, int page) {
+    return queries
+        .read(who, request -> new WorkLists(request).capped(mineOnly, page))
+        .orElseGet(WorkLists::nothing);
+  }
+
   /**
    * A part of the work list, with what is theirs alone to see to. Of very many it is said that
    * there are more, and not how many.

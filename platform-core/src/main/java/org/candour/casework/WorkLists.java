@@ -19,6 +19,7 @@ import org.candour.casework.store.DueFilter;
 import org.candour.casework.store.DueItem;
 import org.candour.casework.store.OpenTo;
 import org.candour.casework.store.PageOfCases;
+import org.candour.casework.store.Store;
 import org.candour.casework.store.Store.ChangedCases;
 import org.candour.criteria.Facts;
 import org.candour.criteria.WhoItIsAbout;
@@ -74,6 +75,28 @@ record WorkLists(Request request) {
             page,
             DueItem.PAGE,
             request.tx().dueDates().count(p(), to, wanted)));
+  }
+
+  /** The same list, counted as a page counts: it takes as long however much there is. */
+  Lists.Work capped(boolean mineOnly, int page) {
+    Set<String> mine = mine();
+    WorkRows rows = new WorkRows(request, mine);
+    OpenTo to = to();
+    DueFilter wanted = wanted(new Lists.Wanted(mineOnly, Lists.Wanted.Due.ALL), mine);
+    Store.DueDates due = request.tx().dueDates();
+    long most = Math.max(Lists.COUNTED, (page + 1L) * DueItem.PAGE);
+    long counted = due.countUpTo(p(), to, wanted, most + 1);
+    return work(
+        new Lists.Counts(
+            request.tx().cases().countUpTo(p(), to, CaseFilter.status("open"), Lists.COUNTED + 1L),
+            due.countUpTo(p(), to, DueFilter.overdueAt(request.now()), Lists.COUNTED + 1L),
+            due.countUpTo(p(), to, soon(), Lists.COUNTED + 1L)),
+        new Lists.Page<>(
+            due.list(p(), to, wanted, page).stream().map(rows::of).toList(),
+            page,
+            DueItem.PAGE,
+            Math.min(counted, most),
+            counted > most));
   }
 
   /** The same with these. */

@@ -867,19 +867,22 @@ public sealed interface Happening {
     }
   }
 
-  // --- in the journal of a case or of a body: how long a record is kept ---
+  // --- in any journal: how long a record is kept ---
 
-  /** What is said of how long a record is kept: of the case, or of one meeting of the body. */
+  /** What is said of how long a record is kept: the case, a meeting of the body, or a person. */
   sealed interface OfRecord permits HoldPlaced, HoldLifted, RetentionEnded {
     /** The answer that says why. */
     String REASON = "reason";
 
-    /** The meeting; empty in a case. */
+    /** The meeting, in the journal of a body. */
     Optional<String> meeting();
+
+    /** The person, in the journal of a partnership. */
+    Optional<PersonId> person();
   }
 
   /** Nothing of the record is erased until the hold is lifted. */
-  record HoldPlaced(Optional<String> meeting, Map<String, Value> answers)
+  record HoldPlaced(Optional<String> meeting, Optional<PersonId> person, Map<String, Value> answers)
       implements Happening, OfRecord {
     public HoldPlaced {
       answers = Map.copyOf(answers);
@@ -887,12 +890,12 @@ public sealed interface Happening {
 
     @Override
     public Happening answering(Map<String, Value> other) {
-      return new HoldPlaced(meeting, other);
+      return new HoldPlaced(meeting, person, other);
     }
   }
 
   /** The hold on the record stands no longer. */
-  record HoldLifted(Optional<String> meeting, Map<String, Value> answers)
+  record HoldLifted(Optional<String> meeting, Optional<PersonId> person, Map<String, Value> answers)
       implements Happening, OfRecord {
     public HoldLifted {
       answers = Map.copyOf(answers);
@@ -900,12 +903,13 @@ public sealed interface Happening {
 
     @Override
     public Happening answering(Map<String, Value> other) {
-      return new HoldLifted(meeting, other);
+      return new HoldLifted(meeting, person, other);
     }
   }
 
   /** The record was past its time. The entry after this erases what was personal in it. */
-  record RetentionEnded(Optional<String> meeting) implements Happening, OfRecord {}
+  record RetentionEnded(Optional<String> meeting, Optional<PersonId> person)
+      implements Happening, OfRecord {}
 
   // --- in the journal of a body ---
 

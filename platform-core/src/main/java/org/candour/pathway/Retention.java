@@ -12,9 +12,13 @@ import org.candour.rule.Rule;
  *
  * @param cases for cases in which a review began
  * @param withoutReview for cases that were opened by mistake, or in which no review began
+ * @param people for those who hold nothing in the partnership any more
  */
 public record Retention(
-    List<KeptFor> cases, Optional<KeptFor> withoutReview, Optional<KeptFor> meetings) {
+    List<KeptFor> cases,
+    Optional<KeptFor> withoutReview,
+    Optional<KeptFor> meetings,
+    Optional<KeptFor> people) {
   private static final int YEAR = 12;
 
   public Retention {
@@ -45,7 +49,7 @@ public record Retention(
 
   /** Where a framework says nothing of it. */
   public static Retention notSet() {
-    return new Retention(List.of(), Optional.empty(), Optional.empty());
+    return new Retention(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** For a case with reviews of these types: the longest, and none where one of them has none. */

@@ -22,12 +22,15 @@ import org.candour.journal.Happening.AppointmentEnded;
 import org.candour.journal.Happening.AppointmentEnded.Because;
 import org.candour.journal.Happening.Corrected;
 import org.candour.journal.Happening.DatabaseRestored;
+import org.candour.journal.Happening.HoldPlaced;
 import org.candour.journal.Happening.HowToReach;
 import org.candour.journal.Happening.InvitationAccepted;
 import org.candour.journal.Happening.InvitationWithdrawn;
+import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.PersonInvited;
 import org.candour.journal.Happening.PersonNamed;
 import org.candour.journal.Happening.ProgramTold;
+import org.candour.journal.Happening.RetentionEnded;
 import org.candour.journal.Happening.SampleDrawn;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.tenancy.PersonId;
@@ -116,6 +119,12 @@ public record PeopleEntryWords(
     }
     if (what instanceof ValuesErased) {
       return "Personal answers erased";
+    }
+    if (what instanceof OfRecord it) {
+      String whose = it.person().map(this::name).orElse("");
+      return what instanceof RetentionEnded
+          ? "Somebody who had left was erased as past their time"
+          : (what instanceof HoldPlaced ? "Put on hold: " : "Hold lifted: ") + whose;
     }
     if (what instanceof DatabaseRestored) {
       return "Restored from a backup";
@@ -215,6 +224,11 @@ public record PeopleEntryWords(
       return it.erased().stream()
           .map(e -> label(e.field()) + ", in entry " + e.place() + ".")
           .toList();
+    }
+    if (what instanceof OfRecord) {
+      return what instanceof HoldPlaced
+          ? List.of("Nothing that is known of them can be erased.")
+          : List.of();
     }
     if (what instanceof DatabaseRestored it) {
       return restored(it);

@@ -188,9 +188,9 @@ class EntriesInWordsTest {
         new Happening.ActionsReminded(Set.of("action-10", "action-2")),
         new Happening.NoticeSent("r1", "returns", Set.of(MO)),
         Happening.StepDone.byMail("r1", "returns", 46),
-        new Happening.HoldPlaced(Optional.empty(), REASON),
-        new Happening.HoldLifted(Optional.empty(), REASON),
-        new Happening.RetentionEnded(Optional.empty()));
+        new Happening.HoldPlaced(Optional.empty(), Optional.empty(), REASON),
+        new Happening.HoldLifted(Optional.empty(), Optional.empty(), REASON),
+        new Happening.RetentionEnded(Optional.empty(), Optional.empty()));
   }
 
   private static Sitting sitting() {

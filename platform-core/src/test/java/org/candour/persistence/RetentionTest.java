@@ -9,10 +9,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.body.appointment.WorksFor;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
@@ -26,6 +29,7 @@ import org.candour.casework.files.Vault;
 import org.candour.casework.files.Where;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesService;
+import org.candour.casework.people.FirstPeople;
 import org.candour.casework.request.Policies;
 import org.candour.casework.retention.RecordOf;
 import org.candour.casework.retention.RetentionService;
@@ -58,7 +62,8 @@ class RetentionTest {
       new Retention(
           List.of(new KeptFor(24, List.of("brief"), RULE), new KeptFor(300, List.of(), RULE)),
           Optional.of(new KeptFor(6, List.of(), RULE)),
-          Optional.of(new KeptFor(12, List.of(), RULE)));
+          Optional.of(new KeptFor(12, List.of(), RULE)),
+          Optional.of(new KeptFor(36, List.of(), RULE)));
   private static final Vault VAULT = Vault.of(new FileKeys(Octets.of(new byte[32])));
   private static final Command.EraseRecord ERASE = new Command.EraseRecord();
   private static final String FIRST_DAY = "2026-01-14";
@@ -111,6 +116,10 @@ class RetentionTest {
       return casework().retention().on(who(), of, command, Terms.now());
     }
 
+    void says(Command.OnPeople command) {
+      done(casework().people().on(who(), command, Terms.now()));
+    }
+
     RetentionView.Listed list() {
       return casework().retention().list(who()).orElseThrow();
     }
@@ -133,7 +142,8 @@ class RetentionTest {
               "personal_value where content like ?",
               "minutes_text where content like ?",
               "own_note where content like ?",
-              "review_case where about like ?")
+              "review_case where about like ?",
+              "person where concat(name, ifnull(address, '')) like ?")
           .filter(from -> count(from, "%" + word + "%") > 0)
           .map(from -> from.substring(0, from.indexOf(' ')))
           .toList();
@@ -290,6 +300,95 @@ class RetentionTest {
     assertInstanceOf(Outcome.NotFound.class, retention.on(other, its, ERASE, Terms.now()));
     done(unit.does(its, new Command.PlaceHold("An inquest.")));
     assertEquals(List.of(), retention.list(other).orElseThrow().held());
+  }
+
+  /** Named on the first day, and here until 2 February 2026. */
+  private static RecordOf.Person left(TestStore db) {
+    Unit first = Unit.on(db, FIRST_DAY);
+    Command.Appoint manages =
+        new Command.Appoint(
+            first.who().person(),
+            "council",
+            new HoldsPost("manager"),
+            LocalDate.parse(FIRST_DAY),
+            Optional.empty(),
+            Map.of());
+    new FirstPeople(db.store(), first.policies(), first::now)
+        .appoint(db.here(), List.of(new FirstPeople.First("Mo Hall", manages)));
+    PersonId una = new PersonId("una");
+    first.says(new Command.NamePerson(una, "Una Thorn", Optional.of("thorn@example.org")));
+    first.says(new Command.NamePerson(una, "Una Thorn-Reed", Optional.empty()));
+    first.says(new Command.SayHowToReach(una, Optional.of("01632 960001"), Optional.empty()));
+    first.says(holds(una, LocalDate.parse(FIRST_DAY), Optional.of(LocalDate.of(2026, 2, 2))));
+    return new RecordOf.Person(una);
+  }
+
+  private static Command.Appoint holds(PersonId who, LocalDate from, Optional<LocalDate> until) {
+    return new Command.Appoint(who, "council", new WorksFor("council"), from, until, Map.of());
+  }
+
+  @Test
+  void of_somebody_who_left_goes_with_every_name_they_had(TestStore db, @TempDir Path heads) {
+    RecordOf.Person una = left(db);
+    Unit last = Unit.on(db, "2029-02-02");
+    assertEquals(List.of(), last.past());
+    assertEquals(
+        List.of("It is kept until 2 February 2029: 3 years after their last day, 2 February 2026."),
+        refused(last.does(una, ERASE)));
+
+    Unit next = Unit.on(db, "2029-02-03");
+    assertEquals(List.of(una), next.past());
+    assertEquals(List.of("personal_value", "person"), next.left("Thorn"));
+    assertEquals("Name erased", done(next.does(una, ERASE)).row().title());
+    assertEquals(List.of(), next.left("Thorn"));
+    assertEquals(List.of(), next.left("thorn@"));
+    assertEquals(List.of(), next.left("960001"));
+    assertEquals(List.of(), next.past());
+    next.verifies(heads);
+  }
+
+  @Test
+  void of_somebody_is_kept_by_a_hold_and_by_coming_back(TestStore db) {
+    RecordOf.Person una = left(db);
+    Unit unit = Unit.on(db, "2029-02-03");
+    done(unit.does(una, new Command.PlaceHold("A tribunal.")));
+    assertEquals(List.of(), unit.past());
+    assertEquals(List.of(una), unit.list().held().stream().map(RetentionView.Row::of).toList());
+    List<String> onHold =
+        List.of(
+            "What is known of this person has been on hold since 3 February 2029, so nothing of it can be erased.");
+    assertEquals(onHold, refused(unit.does(una, ERASE)));
+    long named =
+        unit
+                .casework()
+                .people()
+                .view(unit.who(), Optional.empty())
+                .orElseThrow()
+                .roster()
+                .held()
+                .stream()
+                .filter(held -> held.appointment().person().equals(una.person()))
+                .findFirst()
+                .orElseThrow()
+                .place()
+            - 2;
+    Command.Erase one =
+        new Command.Erase(List.of(new Command.Erase.Answer(named, "name")), "Asked.");
+    assertEquals(onHold, refused(unit.casework().people().on(unit.who(), one, Terms.now())));
+
+    done(unit.does(una, new Command.LiftHold("It is over.")));
+    assertEquals(List.of(una), unit.past());
+    unit.says(holds(una.person(), LocalDate.of(2029, 3, 1), Optional.empty()));
+    assertEquals(List.of(), unit.past());
+    assertEquals(
+        List.of("They have not left: an appointment of theirs has no last day."),
+        refused(unit.does(una, ERASE)));
+
+    new Panel(db, TestStore.NOW).holds("scrutineer", "council");
+    RetentionService retention = unit.casework().retention();
+    assertEquals(Optional.empty(), retention.view(unit.who("scrutineer"), una));
+    assertInstanceOf(
+        Outcome.NotFound.class, retention.on(unit.who("scrutineer"), una, ERASE, Terms.now()));
   }
 
   @Test

@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.body.AttendanceClass;
 import org.candour.body.Mode;
 import org.candour.casework.Casework;
+import org.candour.casework.ListService;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
@@ -91,6 +93,22 @@ class WorkListTest {
     assertEquals(2, first.pages());
     assertTrue(first.rows().stream().allMatch(Lists.WorkRow::mine));
     assertEquals(90, casework(db).lists().work(who, false, 1).due().total());
+  }
+
+  @Test
+  void stops_counting_for_a_program_that_asks_so_and_still_leads_to_the_last_row(TestStore db) {
+    Who who = manager(db);
+    List<DueRow> rows = Collections.nCopies(1_110, owed("agency:police", -1));
+    db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
+    ListService lists = casework(db).lists();
+    Lists.Work whole = lists.work(who, false, 1);
+    Lists.Work capped = lists.workCapped(who, false, 1);
+    assertEquals(whole.due().rows(), capped.due().rows());
+    assertEquals(List.of(1_110L, 1_110L), List.of(whole.counts().overdue(), whole.due().total()));
+    assertEquals(List.of(1_001L, 1_000L), List.of(capped.counts().overdue(), capped.due().total()));
+    assertTrue(capped.due().more());
+    assertEquals(41, lists.workCapped(who, false, 40).due().pages());
+    assertEquals(lists.work(who, false, 45).due(), lists.workCapped(who, false, 45).due());
   }
 
   /** Tasks of one's own come before, among and after what else is due, over several pages. */

@@ -42,7 +42,9 @@ class RetentionPartTest {
     assertEquals("10 years", months(its, "quick-look"));
     assertEquals("25 years", months(its, "quick-look", "joint-review"));
     assertEquals("not set", months(its));
-    Retention some = new Retention(its.cases().subList(0, 1), Optional.empty(), Optional.empty());
+    Retention some =
+        new Retention(
+            its.cases().subList(0, 1), Optional.empty(), Optional.empty(), Optional.empty());
     assertEquals("not set", months(some, "quick-look", "joint-review"));
   }
 
@@ -50,7 +52,7 @@ class RetentionPartTest {
   void is_said_in_plain_words_with_what_is_not_set() {
     String words = Markdown.of(plain(TEXT));
     assertTrue(words.contains("A case with “Joint Review” is kept for 25 years after it ended."));
-    assertTrue(words.contains("Not set by this framework for cases without a review"));
+    assertTrue(words.contains("Not set by this framework for cases without a review and people"));
     String silent = Markdown.of(plain(SILENT));
     assertTrue(silent.matches("(?s).*How long records are kept\\W+Not set by this framework.*"));
   }
@@ -80,7 +82,8 @@ class RetentionPartTest {
     for (PartForm form :
         List.of(
             PartForm.adding(text, "retention.cases", "cases kept"),
-            PartForm.of(text, "retention.meetings", "record kept"))) {
+            PartForm.of(text, "retention.meetings", "record kept"),
+            PartForm.of(text, "retention.people", "record kept"))) {
       assertEquals(List.of(), form.wrong(sent));
       String words = Markdown.of(plain(Edits.on(SILENT, form.edits(sent))));
       assertTrue(words.contains("is kept for 7 years"), form.at());

@@ -94,6 +94,7 @@ import org.candour.web.policy.tasks.TasksController;
 import org.candour.web.refusals.RefusalsController;
 import org.candour.web.retention.CaseRetentionController;
 import org.candour.web.retention.MeetingRetentionController;
+import org.candour.web.retention.PersonRetentionController;
 import org.candour.web.retention.RetentionListController;
 import org.candour.web.returns.AgenciesController;
 import org.candour.web.returns.ChronologyController;
@@ -229,6 +230,7 @@ public class WebApplication extends Application {
         RetentionListController.class,
         CaseRetentionController.class,
         MeetingRetentionController.class,
+        PersonRetentionController.class,
         CalendarController.class,
         CloseController.class,
         ClosureController.class,

@@ -15,6 +15,7 @@ public record WorkBody(
     int page,
     int pages,
     long total,
+    Optional<Boolean> more,
     List<MeetingRowBody> meetings,
     List<Request> requests,
     List<ToConfirm> toConfirm)
@@ -70,6 +71,14 @@ public record WorkBody(
   }
 
   static WorkBody of(Lists.Work work) {
+    return of(work, Optional.empty());
+  }
+
+  static WorkBody capped(Lists.Work work) {
+    return of(work, Optional.of(work.due().more()));
+  }
+
+  private static WorkBody of(Lists.Work work, Optional<Boolean> more) {
     Lists.Counts counts = work.counts();
     return new WorkBody(
         new Counts(counts.openCases(), counts.overdue(), counts.dueThisWeek()),
@@ -77,6 +86,7 @@ public record WorkBody(
         work.due().number(),
         work.due().pages(),
         work.due().total(),
+        more,
         work.meetings().stream().map(MeetingRowBody::of).toList(),
         work.requests().stream().map(r -> new Request(r.reference(), r.name(), r.asked())).toList(),
         work.toConfirm().stream()

@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.MediaType;
 import org.candour.api.edge.ApiCallers;
 import org.candour.api.edge.Params;
 import org.candour.casework.Casework;
+import org.candour.casework.command.Who;
 import org.jspecify.annotations.Nullable;
 
 /** The work list of the signed-in person. */
@@ -26,9 +27,14 @@ public class WorkResource {
   public WorkBody work(
       @PathParam("partnership") String partnership,
       @QueryParam("mine") @Nullable String mine,
+      @QueryParam("capped") @Nullable String capped,
       @QueryParam("page") @Nullable String page) {
     boolean mineOnly = Params.yes("mine", mine);
-    return WorkBody.of(
-        casework.lists().work(callers.caller(partnership).who(), mineOnly, Params.page(page)));
+    boolean stops = Params.yes("capped", capped);
+    Who who = callers.caller(partnership).who();
+    int number = Params.page(page);
+    return stops
+        ? WorkBody.capped(casework.lists().workCapped(who, mineOnly, number))
+        : WorkBody.of(casework.lists().work(who, mineOnly, number));
   }
 }

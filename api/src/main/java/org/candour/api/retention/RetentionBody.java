@@ -23,12 +23,13 @@ public record RetentionBody(
     List<ReasonBody> against)
     implements JsonBody {
 
-  /** A case by its reference, or a meeting of a body. */
+  /** A case by its reference, a meeting of a body, or a person. */
   public record KeptBody(
       String title,
       Optional<String> reference,
       Optional<String> body,
       Optional<String> meeting,
+      Optional<String> person,
       Optional<LocalDate> until,
       String counted,
       Optional<RuleBody> rule,
@@ -43,6 +44,7 @@ public record RetentionBody(
           row.of() instanceof RecordOf.Case it ? Optional.of(it.reference()) : Optional.empty(),
           meeting.map(RecordOf.Meeting::body),
           meeting.map(RecordOf.Meeting::meeting),
+          row.of() instanceof RecordOf.Person it ? Optional.of(it.subject()) : Optional.empty(),
           row.until(),
           row.counted(),
           row.rule().map(RuleBody::of),

@@ -8,6 +8,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -23,6 +24,7 @@ import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.retention.RecordOf;
 import org.candour.edge.AtMost;
+import org.jspecify.annotations.Nullable;
 
 /** How long records are kept, for the business unit. */
 @Path("partnerships/{partnership}/retention")
@@ -87,6 +89,29 @@ public class RetentionResource {
       Form form,
       @Context HttpHeaders headers) {
     return act(new RecordOf.Meeting(body, meeting), form, headers);
+  }
+
+  /**
+   * Of one person. What the sign-in calls somebody may hold any sign, so it is no part of a path.
+   */
+  @GET
+  @Path("people")
+  public RetentionBody ofPerson(@QueryParam("person") @Nullable String person) {
+    return view(person(person));
+  }
+
+  /** Put them on hold, lift that, or erase what is known of them. */
+  @POST
+  @Path("people/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @AtMost(NARRATIVE)
+  public Response onPerson(
+      @QueryParam("person") @Nullable String person, Form form, @Context HttpHeaders headers) {
+    return act(person(person), form, headers);
+  }
+
+  private static RecordOf person(@Nullable String id) {
+    return RecordOf.Person.called(id).orElseThrow(Stopped::notFound);
   }
 
   private RetentionBody view(RecordOf of) {

@@ -198,6 +198,28 @@ class ApiIT {
   }
 
   @Test
+  void the_business_unit_puts_somebody_on_hold() {
+    String at = MK + "/retention/people/entries?person=tom-ferris";
+    team.post(at, "{'do': 'place-hold', 'reason': 'A tribunal.'}").must(200);
+    JsonNode held = team.get(MK + "/retention/people?person=tom-ferris", "Retention").body();
+    assertEquals("A tribunal.", held.path("holdReason").asText());
+    assertEquals("tom-ferris", held.at("/kept/person").asText());
+    scrutineer.get(MK + "/retention/people?person=tom-ferris").must(404);
+    team.get(MK + "/retention/people?person=nobody").must(404);
+    team.get(MK + "/retention/people").must(404);
+    team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(200);
+  }
+
+  @Test
+  void work_is_counted_whole_unless_a_program_asks_for_less() {
+    JsonNode whole = team.get(MK + "/work", "Work").body();
+    JsonNode capped = team.get(MK + "/work?capped=true", "Work").body();
+    assertFalse(whole.has("more"));
+    assertEquals("false", capped.path("more").asText());
+    assertEquals(whole.path("counts"), capped.path("counts"));
+  }
+
+  @Test
   void the_business_unit_has_another_program_told_and_ends_that() {
     String at = MK + "/callbacks";
     JsonNode set =

@@ -38,6 +38,27 @@ class RetentionIT extends BrowserTest {
   }
 
   @Test
+  void is_kept_like_what_is_known_of_somebody_who_is_put_on_hold() {
+    Page page = page();
+    Visitor v = new Visitor(page, "mk-together");
+    v.becomes("Grace Adeyemi");
+    v.open("/people/person?who=tom-ferris");
+    page.locator("a:has-text('How long this is kept')").click();
+    v.answer("reason", "A tribunal has asked for it.");
+    v.press("Put it on hold");
+    v.says("What is known of this person has been on hold since");
+    assertNoBarriers(page);
+    screenshot(page, "retention-person");
+    v.open("/people/history");
+    v.says("Put on hold: Tom Ferris");
+    v.open("/retention");
+    page.locator("main dt a:has-text('Tom Ferris')").click();
+    v.answer("reason", "It is over.");
+    v.press("Lift the hold");
+    v.says("Put it on hold");
+  }
+
+  @Test
   void is_listed_kept_by_a_hold_and_erased_after_a_look_over_it() {
     Page page = page();
     Visitor real = new Visitor(page, "dudley");

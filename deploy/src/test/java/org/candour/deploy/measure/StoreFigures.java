@@ -141,6 +141,7 @@ class StoreFigures {
         "  of an agency",
         1,
         in -> lists.work(new Who(new PartnershipId(in), CONTACT), EVERYBODYS, 1));
+    work("  programs, capped", 1, in -> lists.workCapped(StoreGround.who(in), false, 1));
     work("  whole totals (programs)", 1, in -> lists.work(StoreGround.who(in), false, 1));
   }
 

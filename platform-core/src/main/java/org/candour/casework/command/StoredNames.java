@@ -86,9 +86,9 @@ public final class StoredNames {
     name(Happening.Agreed.class, "agreed", "review step act to until answers");
     name(Happening.RecordAnswered.class, "record-answered", "place answer answers");
     name(Happening.SittingCalledOff.class, "sitting-called-off", "review step body meeting item");
-    name(Happening.HoldPlaced.class, "hold-placed", "meeting answers");
-    name(Happening.HoldLifted.class, "hold-lifted", "meeting answers");
-    name(Happening.RetentionEnded.class, "retention-ended", "meeting");
+    name(Happening.HoldPlaced.class, "hold-placed", "meeting person answers");
+    name(Happening.HoldLifted.class, "hold-lifted", "meeting person answers");
+    name(Happening.RetentionEnded.class, "retention-ended", "meeting person");
     name(Happening.CaseSetAside.class, "case-set-aside", "instead answers");
     name(Happening.GoesByVersion.class, "goes-by-version", "version reviews");
     name(Happening.FileAttached.class, "file-attached", "review step agency file answers");

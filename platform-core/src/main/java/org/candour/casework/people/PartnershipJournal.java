@@ -35,7 +35,6 @@ import org.candour.journal.Happening.HowToReach;
 import org.candour.journal.Happening.InvitationWithdrawn;
 import org.candour.journal.Happening.PersonInvited;
 import org.candour.journal.Happening.PersonNamed;
-import org.candour.journal.Happening.ValuesErased;
 import org.candour.journal.Subject;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
@@ -79,10 +78,10 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   }
 
   /** Erases what the engine admits, and derives the rows from what is left. */
-  PartnershipData.Journal erase(
-      PartnershipData.Journal journal, Proposal proposal, ValuesErased what, Framework framework) {
+  public PartnershipData.Journal erase(
+      PartnershipData.Journal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
-    new ErasedValues(p, tx).remove(Ids.ofPartnership(p), what, now);
+    new ErasedValues(p, tx).remove(Ids.ofPartnership(p), proposal.what(), now);
     return derived(journal, journal());
   }
 

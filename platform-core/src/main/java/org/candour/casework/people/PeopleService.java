@@ -71,7 +71,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
       Command.OnPeople command) {
     if (command instanceof Command.Erase it) {
       ValuesErased what = ErasedValues.what(it, journal.entries());
-      return own.erase(journal, change.proposal(List.of(what)), what, change.caller().framework());
+      return own.erase(journal, change.proposal(List.of(what)), change.caller().framework());
     }
     return own.append(
         journal, change.proposal(own.happenings(command)), false, change.caller().framework());

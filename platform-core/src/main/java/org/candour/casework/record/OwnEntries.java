@@ -93,7 +93,9 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
         subject,
         id,
         before,
-        whole ? List.of(new RetentionEnded(Optional.empty()), what) : List.of(what));
+        whole
+            ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
+            : List.of(what));
     new ErasedValues(p, tx).remove(id, what, now);
     if (subject.kind() == Subject.Kind.CASE) {
       derive(id, data.journal(subject, id));

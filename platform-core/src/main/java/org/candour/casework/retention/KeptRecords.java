@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.body.Body;
 import org.candour.casework.command.Terms;
+import org.candour.casework.people.PartnershipJournal;
 import org.candour.casework.request.Change;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.Request;
@@ -22,6 +23,8 @@ import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.people.PeopleFile;
+import org.candour.engine.people.PersonRecords;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStanding;
 import org.candour.engine.ruling.Proposal;
@@ -38,7 +41,7 @@ import org.candour.pathway.Retention;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** Reads how it stands with keeping cases and meetings, and what erasing one would take. */
+/** Reads how it stands with keeping cases, meetings and people, and what erasing one would take. */
 record KeptRecords(Request request) {
   /** The reason of such an erasure, which nobody has to type. */
   private static final Map<String, Value> PAST =
@@ -73,6 +76,14 @@ record KeptRecords(Request request) {
     return Row.of(of, title(of.body(), its), its);
   }
 
+  PersonRecords people() {
+    return PersonRecords.in(PartnershipJournal.of(request).journal().entries());
+  }
+
+  Row row(RecordOf.Person of, RetentionStanding its) {
+    return Row.of(of, request.data().names().getOrDefault(of.person().value(), "Somebody"), its);
+  }
+
   /** A body that is no more goes by its last name. */
   private String title(String body, RetentionStanding its) {
     String name =
@@ -87,7 +98,7 @@ record KeptRecords(Request request) {
 
   /** What is written when a record is erased. */
   static List<Happening> erasure(RetentionStanding its) {
-    RetentionEnded ended = new RetentionEnded(its.meeting());
+    RetentionEnded ended = new RetentionEnded(its.meeting(), its.person());
     return its.personal().isEmpty()
         ? List.of(ended)
         : List.of(ended, new ValuesErased(its.personal(), PAST));
@@ -175,6 +186,23 @@ record KeptRecords(Request request) {
               List<Reason> against = against(Engine.admit(body, proposal(its)));
               return view(row(of, its), its, drafts(of, entries).size(), against);
             });
+  }
+
+  Optional<RetentionView> view(RecordOf.Person of) {
+    PartnershipData.Journal journal = PartnershipJournal.of(request).journal();
+    PeopleFile file =
+        request
+            .data()
+            .peopleFile(Subject.ofPartnership(request.partnership().value()), journal, false);
+    return PersonRecords.in(journal.entries())
+        .standing(of.person(), retention())
+        .map(
+            its ->
+                view(
+                    row(of, its),
+                    its,
+                    0,
+                    against(Engine.admit(file, proposal(its).notBefore(journal.entries())))));
   }
 
   private RetentionView view(Row row, RetentionStanding its, int notes, List<Reason> against) {

@@ -1,6 +1,10 @@
 package org.candour.casework.retention;
 
-/** A record that is kept for a time: a case, or a meeting. */
+import java.util.Optional;
+import org.candour.tenancy.PersonId;
+import org.jspecify.annotations.Nullable;
+
+/** A record that is kept for a time: a case, a meeting, or what is known of a person. */
 public sealed interface RecordOf {
   /** As a command names what it is about. */
   String subject();
@@ -10,6 +14,19 @@ public sealed interface RecordOf {
     @Override
     public String subject() {
       return reference;
+    }
+  }
+
+  /** What the partnership's own journal knows of one of its people. */
+  record Person(PersonId person) implements RecordOf {
+    /** Empty where nobody can be called so. */
+    public static Optional<RecordOf> called(@Nullable String id) {
+      return PersonId.of(id).map(Person::new);
+    }
+
+    @Override
+    public String subject() {
+      return person.value();
     }
   }
 

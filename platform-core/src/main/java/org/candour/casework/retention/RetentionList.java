@@ -13,10 +13,12 @@ import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.OpenTo;
 import org.candour.engine.Engine;
 import org.candour.engine.access.Standing;
+import org.candour.engine.people.PersonRecords;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStanding;
 import org.candour.pathway.Retention;
+import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /** Finds what is past its time or on hold, among the cases that open for whoever asks. */
@@ -43,6 +45,7 @@ record RetentionList(KeptRecords records) {
         .flatMap(version -> version.bodies().keySet().stream())
         .distinct()
         .forEach(body -> meetings(body, past, held));
+    people(past, held);
     past.sort(Comparator.comparing(row -> row.until().orElseThrow()));
     return new RetentionView.Listed(
         !records.retention().equals(Retention.notSet()),
@@ -91,6 +94,18 @@ record RetentionList(KeptRecords records) {
   private RetentionStanding standing(StoredCase one) {
     Assessment now = Engine.assess(one.caseFile(), request().now(), request().now());
     return RetentionStanding.of(one.caseFile().journal(), now, records.retention());
+  }
+
+  private void people(List<Row> past, List<Row> held) {
+    PersonRecords all = records.people();
+    for (PersonId person : all.entries().keySet()) {
+      RetentionStanding its = all.standing(person, records.retention()).orElseThrow();
+      if (its.hold().isPresent()) {
+        held.add(records.row(new RecordOf.Person(person), its));
+      } else if (its.isPast(records.today()) && !its.personal().isEmpty()) {
+        past.add(records.row(new RecordOf.Person(person), its));
+      }
+    }
   }
 
   /** A meeting with nothing personal of its own leaves nobody anything to do. */

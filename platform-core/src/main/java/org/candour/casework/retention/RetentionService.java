@@ -9,6 +9,7 @@ import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.meetings.BodyJournal;
+import org.candour.casework.people.PartnershipJournal;
 import org.candour.casework.request.Change;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
@@ -20,6 +21,7 @@ import org.candour.engine.retention.RetentionStanding;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
 
 /** How long records are kept. It is the business unit's: for others there is nothing to see. */
 public record RetentionService(CommandRunner runner, QueryRunner queries) {
@@ -35,6 +37,10 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     if (of instanceof RecordOf.Meeting meeting) {
       return queries.find(
           who, ReadKind.MEETING, request -> records(request).flatMap(its -> its.view(meeting)));
+    }
+    if (of instanceof RecordOf.Person person) {
+      return queries.find(
+          who, ReadKind.PEOPLE, request -> records(request).flatMap(its -> its.view(person)));
     }
     return queries.ofCase(
         who,
@@ -54,23 +60,27 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
         command,
         terms,
         Optional.of(of.subject()),
-        change ->
-            new CommandRunner.Written<>(
-                of instanceof RecordOf.Meeting meeting
-                    ? onMeeting(change, meeting, command)
-                    : onCase(change, of.subject(), command),
-                "retention"),
+        change -> new CommandRunner.Written<>(on(change, of, command), "retention"),
         where ->
             view(who, of)
                 .<Outcome<RetentionView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("record")));
   }
 
+  private static RetentionView on(Change change, RecordOf of, Command command) {
+    if (of instanceof RecordOf.Meeting meeting) {
+      return onMeeting(change, meeting, command);
+    }
+    return of instanceof RecordOf.Person person
+        ? onPerson(change, person, command)
+        : onCase(change, of.subject(), command);
+  }
+
   private static RetentionView onCase(Change change, String reference, Command command) {
     KeptRecords records = new KeptRecords(change.request());
     CaseEntries cases = new CaseEntries(change);
     Request.Opened opened = cases.find(reference);
-    Optional<Happening> hold = hold(command, Optional.empty());
+    Optional<Happening> hold = hold(command, Optional.empty(), Optional.empty());
     if (hold.isPresent()) {
       cases.append(opened.row(), opened.journal(), List.of(hold.get()));
     } else {
@@ -106,7 +116,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     List<Entry> entries =
         records.entries(of).orElseThrow(() -> new Undone(new Outcome.NotFound<>("meeting")));
     BodyJournal journal = new BodyJournal(change, of.body());
-    Optional<Happening> hold = hold(command, Optional.of(of.meeting()));
+    Optional<Happening> hold = hold(command, Optional.of(of.meeting()), Optional.empty());
     if (hold.isPresent()) {
       journal.add(of.meeting(), hold.get());
     } else {
@@ -119,12 +129,34 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     return records.view(of).orElseThrow();
   }
 
-  private static Optional<Happening> hold(Command command, Optional<String> meeting) {
+  private static RetentionView onPerson(Change change, RecordOf.Person of, Command command) {
+    KeptRecords records = new KeptRecords(change.request());
+    RetentionStanding its =
+        records
+            .people()
+            .standing(of.person(), records.retention())
+            .filter(known -> change.caller().runs())
+            .orElseThrow(() -> new Undone(new Outcome.NotFound<>("person")));
+    PartnershipJournal own = PartnershipJournal.of(change.request());
+    Optional<Happening> hold = hold(command, Optional.empty(), Optional.of(of.person()));
+    if (hold.isPresent()) {
+      own.append(
+          own.journal(), change.proposal(List.of(hold.get())), false, change.caller().framework());
+    } else {
+      own.erase(
+          own.journal(), change.proposal(KeptRecords.erasure(its)), change.caller().framework());
+      change.data().forgetNames();
+    }
+    return records.view(of).orElseThrow();
+  }
+
+  private static Optional<Happening> hold(
+      Command command, Optional<String> meeting, Optional<PersonId> person) {
     if (command instanceof Command.PlaceHold it) {
-      return Optional.of(new Happening.HoldPlaced(meeting, reason(it.reason())));
+      return Optional.of(new Happening.HoldPlaced(meeting, person, reason(it.reason())));
     }
     return command instanceof Command.LiftHold it
-        ? Optional.of(new Happening.HoldLifted(meeting, reason(it.reason())))
+        ? Optional.of(new Happening.HoldLifted(meeting, person, reason(it.reason())))
         : Optional.empty();
   }
 

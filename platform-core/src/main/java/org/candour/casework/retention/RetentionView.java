@@ -24,9 +24,9 @@ public record RetentionView(
   }
 
   /**
-   * A record in a list. It holds nothing personal.
+   * A record in a list. It holds nothing personal of a case.
    *
-   * @param title what it is called: by its reference, or by its body and day
+   * @param title what it is called: by its reference, by its body and day, or their name
    * @param until the last day on which it is kept
    * @param counted how that is counted, or why there is none
    * @param held since when it is on hold

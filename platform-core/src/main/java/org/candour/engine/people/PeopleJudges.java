@@ -12,6 +12,7 @@ import org.candour.body.appointment.Holding;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
 import org.candour.engine.cases.ReferralJudge;
+import org.candour.engine.retention.RetentionJudge;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.ErasureJudge;
 import org.candour.engine.ruling.Judgement;
@@ -25,6 +26,7 @@ import org.candour.journal.Happening.Corrected;
 import org.candour.journal.Happening.DaysAnswered;
 import org.candour.journal.Happening.DaysClosed;
 import org.candour.journal.Happening.DaysOpened;
+import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.PersonNamed;
 import org.candour.journal.Happening.ProgramTold;
 import org.candour.journal.Happening.SampleDrawn;
@@ -60,6 +62,12 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
     } else if (what instanceof ValuesErased it) {
       ErasureJudge.judge(
           it, context.runs(), context.proposal().basis(), context.grown().journal(), judgement);
+      if (context.runs()) {
+        RetentionJudge.heldAmong(it, people().entries().values()).forEach(judgement::against);
+      }
+    } else if (what instanceof OfRecord it) {
+      new RetentionJudge(context.authority(), context.proposal(), judgement)
+          .judge(it, policy -> it.person().flatMap(person -> people().standing(person, policy)));
     } else if (what instanceof Corrected it) {
       withdrawn(it);
     } else if (!new InvitedPersonJudge(context, judgement).judges(what)
@@ -67,6 +75,10 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
       judgement.against(
           Reason.integrity("what", "That is written in the journal of a case or of a body."));
     }
+  }
+
+  private PersonRecords people() {
+    return PersonRecords.in(context.grown().journal());
   }
 
   private void named(PersonNamed it) {

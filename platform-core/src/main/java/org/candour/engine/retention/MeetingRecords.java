@@ -13,8 +13,6 @@ import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.journal.Happening.Arrived;
 import org.candour.journal.Happening.ChairTaken;
-import org.candour.journal.Happening.Corrected;
-import org.candour.journal.Happening.Erasure;
 import org.candour.journal.Happening.ItemListed;
 import org.candour.journal.Happening.MeetingCalled;
 import org.candour.journal.Happening.MeetingCalledOff;
@@ -24,7 +22,6 @@ import org.candour.journal.Happening.MeetingMoved;
 import org.candour.journal.Happening.MinutesAnswered;
 import org.candour.journal.Happening.MinutesSent;
 import org.candour.journal.Happening.OfRecord;
-import org.candour.journal.Happening.ValuesErased;
 
 /** The journal of a body, meeting by meeting, as far as it matters to keeping them. */
 public final class MeetingRecords {
@@ -36,7 +33,7 @@ public final class MeetingRecords {
     Map<Long, String> byPlace = new HashMap<>();
     for (Entry entry : journal) {
       meeting(entry.what())
-          .or(() -> about(entry.what()).map(byPlace::get))
+          .or(() -> RetentionStanding.about(entry.what()).map(byPlace::get))
           .ifPresent(
               meeting -> {
                 byPlace.put(entry.place(), meeting);
@@ -51,13 +48,6 @@ public final class MeetingRecords {
     return entries.stream()
         .flatMap(e -> e.what() instanceof ItemListed it ? Stream.of(it.item()) : Stream.empty())
         .collect(Collectors.toSet());
-  }
-
-  private static Optional<Long> about(Happening what) {
-    if (what instanceof ValuesErased it) {
-      return it.erased().stream().findFirst().map(Erasure::place);
-    }
-    return what instanceof Corrected it ? Optional.of(it.place()) : Optional.empty();
   }
 
   private static Optional<String> meeting(Happening what) {

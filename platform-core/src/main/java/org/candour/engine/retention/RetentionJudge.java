@@ -2,9 +2,11 @@ package org.candour.engine.retention;
 
 import static org.candour.engine.retention.RetentionStanding.refusal;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.criteria.Value;
 import org.candour.engine.progress.Assessment;
@@ -22,7 +24,6 @@ import org.candour.journal.Happening.HoldPlaced;
 import org.candour.journal.Happening.OfRecord;
 import org.candour.journal.Happening.RetentionEnded;
 import org.candour.journal.Happening.ValuesErased;
-import org.candour.journal.Subject;
 import org.candour.pathway.Retention;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
@@ -62,6 +63,19 @@ public record RetentionJudge(Authority authority, Proposal proposal, Judgement j
       judgement.against(Reason.integrity("meeting", "This body has no such meeting."));
     } else if (mayAct()) {
       judge(what, RetentionStanding.of(meeting, entries, retention()));
+    }
+  }
+
+  /** Hears it in the journal of a partnership. */
+  public void judge(OfRecord what, Function<Retention, Optional<RetentionStanding>> ofPerson) {
+    if (mayAct()) {
+      ofPerson
+          .apply(retention())
+          .ifPresentOrElse(
+              standing -> judge(what, standing),
+              () ->
+                  judgement.against(
+                      Reason.integrity("person", "This partnership knows nobody by that id.")));
     }
   }
 
@@ -116,8 +130,13 @@ public record RetentionJudge(Authority authority, Proposal proposal, Judgement j
 
   /** The same of the meetings that these values are of. */
   public static List<Reason> heldInBody(ValuesErased what, List<Entry> journal) {
+    return heldAmong(what, MeetingRecords.in(journal).values());
+  }
+
+  /** The same of any records of one journal, each by its entries. */
+  public static List<Reason> heldAmong(ValuesErased what, Collection<List<Entry>> records) {
     Set<Long> places = what.erased().stream().map(Erasure::place).collect(Collectors.toSet());
-    return MeetingRecords.in(journal).values().stream()
+    return records.stream()
         .filter(entries -> entries.stream().anyMatch(entry -> places.contains(entry.place())))
         .flatMap(entries -> RetentionStanding.hold(entries).stream())
         .map(RetentionJudge::held)
@@ -125,8 +144,14 @@ public record RetentionJudge(Authority authority, Proposal proposal, Judgement j
   }
 
   private static Reason held(Entry hold) {
+    String what =
+        switch (hold.subject().kind()) {
+          case CASE -> "The case";
+          case PARTNERSHIP -> "What is known of this person";
+          default -> "The meeting";
+        };
     return refusal(
-            (hold.subject().kind() == Subject.Kind.CASE ? "The case" : "The meeting")
+            what
                 + " has been on hold since "
                 + Civil.words(hold.stamp().happened().day())
                 + ", so nothing of it can be erased.")

@@ -13,6 +13,8 @@ import org.candour.engine.actions.ActionStanding;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.ReviewStanding;
 import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.Corrected;
 import org.candour.journal.Happening.Erasure;
 import org.candour.journal.Happening.HoldLifted;
 import org.candour.journal.Happening.HoldPlaced;
@@ -23,14 +25,17 @@ import org.candour.journal.Happening.ValuesErased;
 import org.candour.pathway.Retention;
 import org.candour.pathway.Retention.KeptFor;
 import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * How it stands with keeping one record: a case, or a meeting.
+ * How it stands with keeping one record: a case, a meeting or a person.
  *
- * @param meeting empty for a case
- * @param ended the day from which its time is counted; empty while a case goes on
+ * @param meeting empty but for a meeting
+ * @param person empty but for a person
+ * @param ended the day from which its time is counted; empty while a case goes on, or somebody
+ *     holds something without an end
  * @param keptFor by the version in force today, whichever the record began under; empty: not set
  * @param hold the entry of the hold that stands
  * @param erased the day on which it was erased, where nothing personal was written in it since
@@ -38,6 +43,7 @@ import org.candour.time.When;
  */
 public record RetentionStanding(
     Optional<String> meeting,
+    Optional<PersonId> person,
     Optional<LocalDate> ended,
     Optional<KeptFor> keptFor,
     Optional<Entry> hold,
@@ -54,7 +60,13 @@ public record RetentionStanding(
         now.mistake().isPresent()
             ? List.of()
             : now.reviews().stream().map(review -> review.type().id()).toList();
-    return of(Optional.empty(), end(journal, now), retention.ofCase(types), journal, Set.of());
+    return of(
+        Optional.empty(),
+        Optional.empty(),
+        end(journal, now),
+        retention.ofCase(types),
+        journal,
+        Set.of());
   }
 
   /** Of a meeting, by {@link MeetingRecords its entries}. Notes about a case go with that case. */
@@ -68,11 +80,24 @@ public record RetentionStanding(
       }
     }
     return of(
-        Optional.of(meeting), day, retention.meetings(), entries, MeetingRecords.items(entries));
+        Optional.of(meeting),
+        Optional.empty(),
+        day,
+        retention.meetings(),
+        entries,
+        MeetingRecords.items(entries));
+  }
+
+  /** Of a person, by their entries in the journal of the partnership. */
+  public static RetentionStanding of(
+      PersonId person, Optional<LocalDate> lastDay, List<Entry> entries, Retention retention) {
+    return of(
+        Optional.empty(), Optional.of(person), lastDay, retention.people(), entries, Set.of());
   }
 
   private static RetentionStanding of(
       Optional<String> meeting,
+      Optional<PersonId> person,
       Optional<LocalDate> ended,
       Optional<KeptFor> keptFor,
       List<Entry> entries,
@@ -89,7 +114,7 @@ public record RetentionStanding(
         erased = Optional.empty();
       }
     }
-    return new RetentionStanding(meeting, ended, keptFor, hold(entries), erased, personal);
+    return new RetentionStanding(meeting, person, ended, keptFor, hold(entries), erased, personal);
   }
 
   /** What is personal in an entry and not erased. */
@@ -103,6 +128,14 @@ public record RetentionStanding(
               }
             });
     return all;
+  }
+
+  /** The earlier entry that this corrects, or of which it erases something. */
+  public static Optional<Long> about(Happening what) {
+    if (what instanceof ValuesErased it) {
+      return it.erased().stream().findFirst().map(Erasure::place);
+    }
+    return what instanceof Corrected it ? Optional.of(it.place()) : Optional.empty();
   }
 
   /** The hold that stands among the entries of one record. */
@@ -147,6 +180,11 @@ public record RetentionStanding(
     if (keptFor.isEmpty()) {
       return "How long it is kept is not set by this framework";
     }
+    if (person.isPresent()) {
+      return keptFor.get().words()
+          + " after their last day"
+          + ended.map(day -> ", " + Civil.words(day)).orElse("");
+    }
     String from = meeting.isPresent() ? " after the meeting of " : " after the case ended on ";
     return keptFor.get().words()
         + ended.map(day -> from + Civil.words(day)).orElse(" after the case ends");
@@ -165,7 +203,11 @@ public record RetentionStanding(
     Reason reason =
         until()
             .map(day -> refusal("It is kept until " + Civil.words(day) + ": " + counted() + "."))
-            .orElse(refusal("The case has not ended: a step or an action is still open."));
+            .orElse(
+                refusal(
+                    person.isPresent()
+                        ? "They have not left: an appointment of theirs has no last day."
+                        : "The case has not ended: a step or an action is still open."));
     return isPast(today) ? Optional.empty() : Optional.of(reason.restingOn(keptFor.get().rule()));
   }
 

@@ -214,9 +214,9 @@ class JournalFormatTest {
         new PolicyWithdrawn(3, "00ff", ANSWERS),
         new ReadingConfirmed("NS-H-1", "Working days"),
         new DaysClosed(LocalDate.of(2026, 12, 24), LocalDate.of(2026, 12, 31), "Staff training"),
-        new Happening.HoldPlaced(Optional.of("m1"), ANSWERS),
-        new Happening.HoldLifted(Optional.empty(), ANSWERS),
-        new Happening.RetentionEnded(Optional.empty()),
+        new Happening.HoldPlaced(Optional.of("m1"), Optional.empty(), ANSWERS),
+        new Happening.HoldLifted(Optional.empty(), Optional.of(new PersonId("mo")), ANSWERS),
+        new Happening.RetentionEnded(Optional.empty(), Optional.empty()),
         new DaysOpened(7, false, ANSWERS),
         new DaysAnswered(8, true, ANSWERS));
   }

@@ -31,7 +31,8 @@ public final class RetentionPart {
             .map(node -> Section.read(node, known.defects(), this::ofCases))
             .toList(),
         section.in("cases without a review", its -> kept(its, List.of())),
-        section.in("meetings", its -> kept(its, List.of())));
+        section.in("meetings", its -> kept(its, List.of())),
+        section.in("people", its -> kept(its, List.of())));
   }
 
   private KeptFor ofCases(Section section) {

@@ -37,6 +37,16 @@ record RetentionChapter(Naming naming) {
         .ifPresent(
             one ->
                 say(clauses.in("meetings"), one, "Meetings", "The record of a meeting", "its day"));
+    retention()
+        .people()
+        .ifPresent(
+            one ->
+                say(
+                    clauses.in("people"),
+                    one,
+                    "People",
+                    "What is known of somebody who has left",
+                    "their last day"));
     return new Chapter(AT, TITLE, clauses.at(), clauses.all(), List.of());
   }
 
@@ -72,8 +82,11 @@ record RetentionChapter(Naming naming) {
     if (retention().meetings().isEmpty()) {
       silent.add("meetings");
     }
+    if (retention().people().isEmpty()) {
+      silent.add("people");
+    }
     return silent.isEmpty()
-        ? "Set for all cases and for meetings"
+        ? "Set for all cases, for meetings and for people"
         : "Not set by this framework for " + Sentence.and(silent);
   }
 }

@@ -38,6 +38,10 @@ final class PeopleAddress {
     return people(caller) + "/reach?who=" + Addresses.encoded(person.value());
   }
 
+  static String retention(Caller caller, PersonId person) {
+    return people(caller) + "/retention?who=" + Addresses.encoded(person.value());
+  }
+
   static String end(Caller caller, String appointment) {
     return people(caller) + Addresses.of("end", appointment);
   }

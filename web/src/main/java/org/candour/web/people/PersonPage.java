@@ -26,6 +26,7 @@ import org.candour.wording.PeopleEntryWords;
  * @param here where that is sent again and withdrawn
  * @param appoint where they are appointed to something; empty for those who may not
  * @param rename where their name is changed; empty for those who may not
+ * @param retention where it is said how long they are kept; empty but for the business unit
  * @param self whether this is who looks
  * @param left what nobody carries any more since an appointment of theirs has just ended
  */
@@ -41,6 +42,7 @@ public record PersonPage(
     String key,
     String appoint,
     String rename,
+    String retention,
     boolean self,
     LeftPart left,
     List<Section> sections) {
@@ -77,6 +79,7 @@ public record PersonPage(
         UUID.randomUUID().toString(),
         manages && !self ? PeopleAddress.appoint(caller, person) : "",
         manages ? PeopleAddress.name(caller, person) : "",
+        caller.runs() ? PeopleAddress.retention(caller, person) : "",
         self,
         left,
         List.of(

@@ -21,7 +21,7 @@ public record RetentionListPage(boolean set, List<Kept> past, boolean more, List
   /**
    * A record. What it has not is empty.
    *
-   * @param home the case or the meeting itself
+   * @param home the case, the meeting or the person
    * @param href where it is put on hold or erased
    */
   public record Kept(
@@ -36,14 +36,23 @@ public record RetentionListPage(boolean set, List<Kept> past, boolean more, List
 
     static Kept of(RetentionView.Row row, Caller caller) {
       String p = caller.who().partnership().value();
+      if (row.of() instanceof RecordOf.Person it) {
+        String people = Addresses.of("p", p, "people");
+        String who = "?who=" + Addresses.encoded(it.subject());
+        return of(row, people + "/person" + who, people + "/retention" + who);
+      }
       String home =
           row.of() instanceof RecordOf.Meeting it
               ? Addresses.of("p", p, "meetings", it.body(), it.meeting())
               : Addresses.of("p", p, "cases", row.of().subject());
+      return of(row, home, home + "/retention");
+    }
+
+    private static Kept of(RetentionView.Row row, String home, String href) {
       return new Kept(
           row.title(),
           home,
-          home + "/retention",
+          href,
           words(row.until()),
           row.counted(),
           row.rule().map(ReasonView::of).orElse(new ReasonView("", "", "", "", "")),

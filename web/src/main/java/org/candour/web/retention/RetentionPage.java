@@ -12,6 +12,7 @@ import org.candour.web.shared.ReasonView;
 /**
  * How long one record is kept, with its hold and its erasure.
  *
+ * @param kind what it is of, in a word
  * @param holdBy who put it on hold; empty where nobody has
  * @param goes what an erasure removes, in words
  * @param against why it cannot be erased today
@@ -19,7 +20,7 @@ import org.candour.web.shared.ReasonView;
  */
 public record RetentionPage(
     RetentionListPage.Kept kept,
-    boolean meeting,
+    String kind,
     String holdBy,
     String holdReason,
     String goes,
@@ -32,14 +33,24 @@ public record RetentionPage(
       RetentionView view, Caller caller, String reason, List<FieldError> wrong) {
     return new RetentionPage(
         RetentionListPage.Kept.of(view.row(), caller),
-        view.row().of() instanceof RecordOf.Meeting,
+        kind(view.row().of()),
         view.hold().map(RetentionView.Hold::by).orElse(""),
         view.hold().map(RetentionView.Hold::reason).orElse(""),
-        counted(view.answers(), "personal answer") + " and " + counted(view.files(), "file"),
+        counted(view.answers(), "personal answer")
+            + (view.row().of() instanceof RecordOf.Person
+                ? ""
+                : " and " + counted(view.files(), "file")),
         ReasonView.of(view.against()),
         reason,
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
+  }
+
+  private static String kind(RecordOf of) {
+    if (of instanceof RecordOf.Person) {
+      return "person";
+    }
+    return of instanceof RecordOf.Meeting ? "meeting" : "case";
   }
 
   private static String counted(int count, String what) {

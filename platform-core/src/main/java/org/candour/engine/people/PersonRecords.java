@@ -1,0 +1,98 @@
+package org.candour.engine.people;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.engine.retention.RetentionStanding;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.Appointed;
+import org.candour.journal.Happening.AppointmentEnded;
+import org.candour.journal.Happening.HowToReach;
+import org.candour.journal.Happening.OfRecord;
+import org.candour.journal.Happening.PersonNamed;
+import org.candour.pathway.Retention;
+import org.candour.tenancy.PersonId;
+
+/**
+ * The journal of a partnership, person by person, as far as it matters to keeping what is known of
+ * them.
+ *
+ * @param entries those of each person, in order; with those that correct or erase something of them
+ */
+public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
+
+  /** Whoever came in by an invitation is one person under both ids. */
+  public static PersonRecords in(List<Entry> journal) {
+    Roster roster = Roster.of(journal, Instant.MAX);
+    Map<PersonId, List<Entry>> all = new LinkedHashMap<>();
+    Map<Long, PersonId> byPlace = new HashMap<>();
+    Map<String, PersonId> byAppointment = new HashMap<>();
+    for (Entry entry : journal) {
+      if (entry.what() instanceof Appointed it) {
+        byAppointment.put(it.appointment(), it.person());
+      }
+      person(entry.what(), byAppointment)
+          .map(roster::who)
+          .or(() -> RetentionStanding.about(entry.what()).map(byPlace::get))
+          .ifPresent(
+              person -> {
+                byPlace.put(entry.place(), person);
+                all.computeIfAbsent(person, its -> new ArrayList<>()).add(entry);
+              });
+    }
+    return new PersonRecords(roster, all);
+  }
+
+  private static Optional<PersonId> person(Happening what, Map<String, PersonId> byAppointment) {
+    if (what instanceof PersonNamed it) {
+      return Optional.of(it.person());
+    }
+    if (what instanceof HowToReach it) {
+      return Optional.of(it.person());
+    }
+    if (what instanceof Appointed it) {
+      return Optional.of(it.person());
+    }
+    if (what instanceof AppointmentEnded it) {
+      return Optional.ofNullable(byAppointment.get(it.appointment()));
+    }
+    return what instanceof OfRecord it ? it.person() : Optional.empty();
+  }
+
+  /** How it stands with keeping them; empty where nobody is known by this id. */
+  public Optional<RetentionStanding> standing(PersonId person, Retention retention) {
+    return Optional.ofNullable(entries.get(person))
+        .map(its -> RetentionStanding.of(person, lastDay(person, its), its, retention));
+  }
+
+  /**
+   * The last on which they held anything. Of somebody who never did, the day on which they were
+   * last named.
+   */
+  private Optional<LocalDate> lastDay(PersonId person, List<Entry> its) {
+    List<Optional<LocalDate>> ends =
+        roster.held().stream()
+            .filter(held -> !held.withdrawn() && held.appointment().person().equals(person))
+            .map(held -> held.appointment().until())
+            .toList();
+    if (ends.contains(Optional.<LocalDate>empty())) {
+      return Optional.empty();
+    }
+    return ends.stream()
+        .flatMap(Optional::stream)
+        .max(Comparator.naturalOrder())
+        .or(
+            () ->
+                its.stream()
+                    .filter(entry -> entry.what() instanceof PersonNamed)
+                    .map(entry -> entry.stamp().happened().day())
+                    .max(Comparator.naturalOrder()));
+  }
+}
