@@ -81,7 +81,8 @@ record KeptRecords(Request request) {
   }
 
   Row row(RecordOf.Person of, RetentionStanding its) {
-    return Row.of(of, request.data().names().getOrDefault(of.person().value(), "Somebody"), its);
+    String name = request.data().names().getOrDefault(of.person().value(), "somebody");
+    return Row.of(of, "What is known of " + name, its);
   }
 
   /** A body that is no more goes by its last name. */
