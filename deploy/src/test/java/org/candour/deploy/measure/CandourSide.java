@@ -102,6 +102,7 @@ final class CandourSide implements Side {
     CaseView view = casework.cases().view(WHO, id).orElseThrow();
     assertTrue(view.history().size() > ENTRIES);
     // these are worked out only for whoever reads them
+    assertTrue(view.theirs().size() > 0);
     assertTrue(
         view.assessment().all().stream()
                 .mapToInt(its -> its.offers().size() + its.tests().size())

@@ -19,6 +19,7 @@ import org.candour.casework.request.Undone;
 import org.candour.casework.store.CaseOpenings;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.Ids;
+import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.ToConfirmRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
@@ -89,7 +90,9 @@ public record CaseEntries(Change change) {
     Optional<Assessment> before = change.data().assessed(row.id(), journal);
     change.data().changed(row.id());
     JournalWriter writer = change.writer();
-    Octets head = writer.append(row.id(), entries, journal.head(), change.caller().framework());
+    List<StoredEntry> stored =
+        writer.appended(row.id(), entries, journal.head(), change.caller().framework());
+    Octets head = change.data().appended(row.id(), stored);
     writer.updateCase(
         row.id(), derived.after(), head, derived.openings(), change.data().calendar());
     if (entries.stream().anyMatch(CaseEntries::isOfAMeeting)) {

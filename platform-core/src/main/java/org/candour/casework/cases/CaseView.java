@@ -10,6 +10,7 @@ import org.candour.engine.involved.Theirs;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.Offer;
 import org.candour.engine.progress.Unseen;
+import org.candour.engine.progress.WhenRead;
 import org.candour.framework.Framework;
 import org.candour.framework.History;
 import org.candour.journal.Entry;
@@ -49,7 +50,7 @@ public record CaseView(
     List<Reason> withheld,
     Set<Long> partly,
     Set<Long> answered,
-    Set<Theirs> theirs,
+    List<Theirs> theirs,
     List<PaperStanding> papers,
     List<Access.Declaration> toDeclare,
     Keeping keeping,
@@ -60,7 +61,7 @@ public record CaseView(
     withheld = List.copyOf(withheld);
     partly = Set.copyOf(partly);
     answered = Set.copyOf(answered);
-    theirs = Set.copyOf(theirs);
+    theirs = WhenRead.orCopy(theirs);
     papers = List.copyOf(papers);
     toDeclare = List.copyOf(toDeclare);
   }
@@ -99,7 +100,7 @@ public record CaseView(
         withheld,
         partly,
         answered,
-        Theirs.all(assessment),
+        List.copyOf(Theirs.all(assessment)),
         papers,
         toDeclare,
         keeping,

@@ -16,6 +16,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.involved.AccessManager;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.WhenRead;
 import org.candour.engine.ruling.Authority;
 import org.candour.framework.Framework;
 import org.candour.journal.Entry;
@@ -40,8 +41,9 @@ public record CaseViews(Request request) {
    */
   public CaseView ofCase(
       String id, PartnershipData.Journal journal, Assessment whole, Assessment current) {
-    VisibleCase visible =
-        Engine.seen(request.data().asCaseFile(id, journal), whole, current, request.person());
+    CaseFile caseFile = request.data().asCaseFile(id, journal);
+    PersonId person = request.person();
+    VisibleCase visible = Engine.seen(caseFile, whole, current, person);
     Assessment assessment = visible.assessment();
     return new CaseView(
         request.caller(),
@@ -62,10 +64,10 @@ public record CaseViews(Request request) {
         visible.withheld(),
         visible.partly(),
         answered(visible.journal()),
-        Engine.theirs(request.data().asCaseFile(id, journal), assessment, request.person()),
+        new WhenRead<>(() -> List.copyOf(Engine.theirs(caseFile, assessment, person))),
         visible.papers(),
         visible.toDeclare(),
-        keeping(request.data().asCaseFile(id, journal), current),
+        keeping(caseFile, current),
         JournalWriter.tag(journal.head()).hex());
   }
 

@@ -50,6 +50,12 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
 
   /** Appends the entries and answers with the new head of the chain. */
   public Octets append(String id, List<Entry> entries, Octets head, Framework framework) {
+    return appended(id, entries, head, framework).get(entries.size() - 1).hash();
+  }
+
+  /** The same, answered with the entries as they are stored. */
+  public List<StoredEntry> appended(
+      String id, List<Entry> entries, Octets head, Framework framework) {
     Sealing sealing = new Sealing(framework);
     Octets previous = head;
     List<StoredEntry> chained = new ArrayList<>();
@@ -59,7 +65,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       previous = stored.hash();
     }
     tx.journals().append(p, chained, sealing.values());
-    return previous;
+    return chained;
   }
 
   private StoredEntry stored(String id, Entry entry, Octets previous) {
@@ -97,7 +103,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       Octets head,
       CaseOpenings openings,
       WorkingCalendar calendar) {
-    CaseRow row = row(id, assessment, head, calendar);
+    CaseRow row = row(id, assessment, due(assessment), head, calendar);
     tx.cases().open(p, row);
     tx.parties().add(p, id, openings);
     return row;
@@ -109,17 +115,19 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       Octets head,
       CaseOpenings openings,
       WorkingCalendar calendar) {
-    tx.cases().update(p, row(id, assessment, head, calendar), openings, due(assessment));
+    List<DueRow> due = due(assessment);
+    tx.cases().update(p, row(id, assessment, due, head, calendar), openings, due);
   }
 
-  private CaseRow row(String id, Assessment assessment, Octets head, WorkingCalendar calendar) {
+  private CaseRow row(
+      String id, Assessment assessment, List<DueRow> due, Octets head, WorkingCalendar calendar) {
     return new CaseRow(
         id,
         assessment.reference().orElseThrow(),
         assessment.reviews().isEmpty() ? now : assessment.reviews().get(0).opened().start(),
         newest(assessment).map(r -> r.type().id()).orElse(NO_REVIEW),
         status(assessment),
-        due(assessment).stream()
+        due.stream()
             .filter(row -> !row.step().equals(LOOK) || row.state().equals(OPEN))
             .map(DueRow::dueAt)
             .min(Comparator.naturalOrder()),

@@ -114,14 +114,13 @@ public final class CommandRunner {
       Optional<String> subject,
       Work<T> work,
       Again<T> again) {
-    Octets hash = hash(command, terms, subject);
     Store.Work<Supplier<Outcome<T>>> attempt =
         tx -> {
           Optional<StoredReply> before = terms.key().flatMap(key -> reply(who, command, key, tx));
           if (before.isPresent()) {
-            return () -> repeated(before.get(), hash, again);
+            return () -> repeated(before.get(), hash(command, terms, subject), again);
           }
-          Outcome<T> done = carryOut(who, command, terms, subject, hash, work, tx);
+          Outcome<T> done = carryOut(who, command, terms, subject, work, tx);
           return () -> done;
         };
     // by its key it is found if it was written
@@ -139,13 +138,7 @@ public final class CommandRunner {
   }
 
   private <T> Outcome<T> carryOut(
-      Who who,
-      Command command,
-      Terms terms,
-      Optional<String> subject,
-      Octets hash,
-      Work<T> work,
-      Store.Tx tx) {
+      Who who, Command command, Terms terms, Optional<String> subject, Work<T> work, Store.Tx tx) {
     Instant now = Clocks.now(clock, who.partnership(), tx);
     PartnershipData data = new PartnershipData(who.partnership(), tx, policies, now);
     Caller caller =
@@ -155,7 +148,11 @@ public final class CommandRunner {
       throw new Undone(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
     }
     Written<T> written = carryOut(new Request(caller, data, tx, now), terms, subject, work);
-    terms.key().ifPresent(key -> keep(who, command, key, tx, hash, written.where(), now));
+    terms
+        .key()
+        .ifPresent(
+            key ->
+                keep(who, command, key, tx, hash(command, terms, subject), written.where(), now));
     return new Outcome.Done<>(written.now());
   }
 

@@ -266,6 +266,12 @@ public final class PartnershipData {
     return created.contains(caseId);
   }
 
+  /** These entries were appended to a case. Answers with the new head of its chain. */
+  public Octets appended(String caseId, List<StoredEntry> entries) {
+    recent.appended(p, caseId, entries);
+    return entries.get(entries.size() - 1).hash();
+  }
+
   /** The case was written in. */
   public void changed(String caseId) {
     written.add(caseId);

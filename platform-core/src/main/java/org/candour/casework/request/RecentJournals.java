@@ -51,6 +51,17 @@ final class RecentJournals {
     return read;
   }
 
+  /**
+   * These were just appended, so that whoever comes next need not ask for them. If that is undone,
+   * no row of the case ever has their hash, and the journal is read anew.
+   */
+  void appended(PartnershipId p, String caseId, List<StoredEntry> more) {
+    List<String> key = List.of(p.value(), caseId);
+    kept(key)
+        .filter(known -> known.head().equals(more.get(0).previous()))
+        .ifPresent(known -> keep(key, with(known, caseId, more)));
+  }
+
   /** Empty where the journal did not grow from this one, as when its last entry was undone. */
   private static Optional<PartnershipData.Journal> grown(
       PartnershipId p, String caseId, PartnershipData.Journal known, Store.Journals journals) {

@@ -19,7 +19,7 @@ public final class WhenRead<T> extends AbstractList<T> implements RandomAccess {
   }
 
   /** A list that does not change, without working it out for that. */
-  static <T> List<T> orCopy(List<T> list) {
+  public static <T> List<T> orCopy(List<T> list) {
     return list instanceof WhenRead ? list : List.copyOf(list);
   }
 
