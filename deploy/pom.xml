@@ -363,6 +363,8 @@
                 <!-- databases of earlier test runs -->
                 <delete dir="${project.build.directory}/test-homes"/>
                 <delete dir="${project.build.directory}/it"/>
+                <!-- and how they ended: a part that runs no test this time would fail by that -->
+                <delete dir="${project.build.directory}/failsafe-reports"/>
                 <unzip src="${project.build.directory}/database-server/mariadb.jar" dest="${dist}/mariadb" overwrite="false">
                   <patternset includes="**/linux/bin/**,**/linux/scripts/**,**/linux/share/**" excludes="**/*.jar,**/mroonga/**,**/groonga*/**"/>
                   <cutdirsmapper dirs="5"/>

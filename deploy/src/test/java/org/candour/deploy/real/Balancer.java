@@ -8,6 +8,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -27,6 +29,7 @@ final class Balancer {
           .connectTimeout(Duration.ofSeconds(5))
           .build();
   private final List<URI> nodes;
+  private final Set<URI> takenOut = ConcurrentHashMap.newKeySet();
   private final AtomicInteger turn = new AtomicInteger();
   private final AtomicInteger again = new AtomicInteger();
   private final AtomicLong longest = new AtomicLong();
@@ -41,6 +44,9 @@ final class Balancer {
     String why = "";
     while (System.nanoTime() - begun < PATIENCE.toNanos()) {
       URI node = nodes.get(Math.floorMod(turn.getAndIncrement(), nodes.size()));
+      if (takenOut.contains(node)) {
+        continue;
+      }
       try {
         HttpResponse<String> answer =
             http.send(
@@ -58,6 +64,14 @@ final class Balancer {
       Thread.sleep(PAUSE);
     }
     throw new IllegalStateException("no node answers " + path + ": " + why);
+  }
+
+  /** The node is handed nothing for the time of this. */
+  void without(URI node, Runnable meanwhile) throws InterruptedException {
+    takenOut.add(node);
+    Thread.sleep(2_000); // it answers what it has
+    meanwhile.run();
+    takenOut.remove(node);
   }
 
   /** How often a request was handed to another node. */

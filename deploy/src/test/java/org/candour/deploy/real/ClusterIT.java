@@ -172,11 +172,12 @@ class ClusterIT {
     }
     Map<String, Duration> gaps = new TreeMap<>();
     try {
-      // one after the other; where there is nothing to upgrade, one shows how it stops
-      for (ServiceNode node : System.getProperty(BEFORE) == null ? nodes.subList(0, 1) : nodes) {
-        node.close();
-        node.start();
+      if (System.getProperty(BEFORE) != null) {
+        for (ServiceNode node : nodes) { // as the page says of an upgrade
+          balancer.without(node.address(), node::startAgain);
+        }
       }
+      nodes.get(0).startAgain(); // and one without a word to the proxy
       for (int i = 0; i < DEATHS && all.stream().noneMatch(Future::isDone); i++) {
         Thread.sleep(2_000);
         acknowledged.gap();

@@ -23,6 +23,12 @@ final class ServiceNode implements AutoCloseable {
     running = RunningService.start(home, port, settings);
   }
 
+  /** It is asked to stop, and started from the folder that is in place by now. */
+  void startAgain() {
+    close();
+    start();
+  }
+
   /** As when the machine loses its power. */
   void kill() {
     running.process().destroyForcibly();
