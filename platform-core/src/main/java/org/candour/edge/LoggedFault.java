@@ -1,6 +1,7 @@
 package org.candour.edge;
 
 import java.io.Serial;
+import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ public final class LoggedFault extends Throwable {
 
   private static String says(Throwable thrown) {
     String what = thrown.getClass().getName();
+    if (thrown instanceof SQLException refused) {
+      return what + ", error " + refused.getErrorCode();
+    }
     boolean ours = what.startsWith(OURS) && !repeats(thrown);
     return ours || OF_THE_CODE_ALONE.contains(thrown.getClass()) ? thrown.toString() : what;
   }

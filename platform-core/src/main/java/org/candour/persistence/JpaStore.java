@@ -59,7 +59,7 @@ public class JpaStore implements Store {
     } catch (LostRace e) {
       throw e;
     } catch (RuntimeException e) {
-      if (SqlFailure.notWritable(e)) {
+      if (SqlFailure.spent(e)) {
         renew.run();
       }
       throw SqlFailure.named(e, !ending);

@@ -1,6 +1,7 @@
 package org.candour.deploy.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -31,12 +32,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.candour.casework.secret.Secret;
+import org.candour.casework.store.LostRace;
 import org.candour.deploy.callbacks.ToldServer;
 import org.candour.persistence.OpenStore;
 import org.candour.persistence.Stores;
 import org.candour.signin.SessionLimits;
 import org.candour.signin.Sessions;
+import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,6 +158,30 @@ class ClusterIT {
     assertTrue(asked > 300 && asked <= most, asked + " in " + since + " seconds");
   }
 
+  /** It is told so by the answer to whatever it sends next: here, to a statement that is new. */
+  @Test
+  void a_transaction_that_the_cluster_undid_goes_no_further() {
+    PartnershipId p = new PartnershipId(RealService.PARTNERSHIP);
+    try (OpenStore one = store(0);
+        OpenStore other = store(1)) {
+      assertThrows(
+          LostRace.class,
+          () ->
+              one.inTransaction(
+                  tx -> {
+                    tx.cases().nextReference(p, 2001);
+                    other.untilDone(its -> its.cases().nextReference(p, 2001));
+                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // until it arrives
+                    return tx.cases().byId(p, "none");
+                  }));
+    }
+  }
+
+  private OpenStore store(int server) {
+    return Stores.open(
+        databases.url(server), ForeignDatabase.RUNTIME, ForeignDatabase.RUNTIME_PASSWORD, 1);
+  }
+
   @Test
   void nothing_is_lost_when_a_node_of_either_kind_dies() throws Exception {
     Balancer balancer = new Balancer(nodes.stream().map(ServiceNode::address).toList());
@@ -235,9 +263,7 @@ class ClusterIT {
 
   /** As the sign-in leaves it in a browser. */
   private Secret session(String person) {
-    try (OpenStore store =
-        Stores.open(
-            databases.url(0), ForeignDatabase.RUNTIME, ForeignDatabase.RUNTIME_PASSWORD, 1)) {
+    try (OpenStore store = store(0)) {
       SessionLimits limits = new SessionLimits(LASTS, LASTS, Duration.ofMinutes(5), LASTS);
       return new Sessions(store, InstantSource.system(), limits)
           .begin(new PersonId(person), Optional.empty());

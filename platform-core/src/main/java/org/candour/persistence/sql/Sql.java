@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * writes, and for what JPA has no words for.
  */
 public record Sql(Connection connection) {
+  /** So many rows at most: a statement takes no more than 65,535 values. */
+  private static final int TOGETHER = 2_000;
 
   @FunctionalInterface
   public interface Reader<T> {
@@ -56,6 +58,10 @@ public record Sql(Connection connection) {
     if (rows.isEmpty()) {
       return;
     }
+    if (rows.size() > TOGETHER) {
+      parts(rows).forEach(some -> insert(into, some, after));
+      return;
+    }
     List<@Nullable Object> all = new ArrayList<>();
     rows.forEach(all::addAll);
     String row = "(" + placeholders(rows.get(0)) + ")";
@@ -66,6 +72,15 @@ public record Sql(Connection connection) {
             + String.join(", ", Collections.nCopies(rows.size(), row))
             + after,
         all.toArray());
+  }
+
+  /** In parts of which each fits one statement. */
+  static <T> List<List<T>> parts(List<T> all) {
+    List<List<T>> parts = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += TOGETHER) {
+      parts.add(all.subList(from, Math.min(all.size(), from + TOGETHER)));
+    }
+    return parts;
   }
 
   /** A question mark for each of these. */
@@ -94,13 +109,13 @@ public record Sql(Connection connection) {
       return;
     }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (List<?> row : rows) {
-        for (int i = 0; i < row.size(); i++) {
-          statement.setObject(i + 1, row.get(i));
+      for (List<? extends List<?>> some : parts(rows)) {
+        for (List<?> row : some) {
+          fill(statement, row);
+          statement.addBatch();
         }
-        statement.addBatch();
+        statement.executeBatch();
       }
-      statement.executeBatch();
     } catch (SQLException e) {
       throw new SqlFailure(e);
     }

@@ -23,6 +23,9 @@ public final class SqlFailure extends RuntimeException {
   /** The server is read-only now, or has lost its cluster: another one has taken over, or will. */
   private static final Set<Integer> NOT_WRITABLE = Set.of(1047, 1290, 1792, 1836);
 
+  /** The server keeps no more statements. Those of a connection go with it. */
+  private static final int TOO_MANY_STATEMENTS = 1461;
+
   public SqlFailure(SQLException cause) {
     super(cause.getMessage(), cause);
   }
@@ -39,7 +42,7 @@ public final class SqlFailure extends RuntimeException {
    */
   public static RuntimeException named(RuntimeException failure, boolean undone) {
     Optional<SQLException> cause = cause(failure);
-    if (cause.filter(e -> lostRace(e) || notWritable(e)).isPresent()) {
+    if (cause.filter(e -> lostRace(e) || spent(e)).isPresent()) {
       return new LostRace("somebody else was first", cause.get());
     }
     return cause.filter(SqlFailure::away).isPresent()
@@ -47,13 +50,13 @@ public final class SqlFailure extends RuntimeException {
         : failure;
   }
 
-  /** Whether the server let nothing be written, so that connections to it are of no more use. */
-  public static boolean notWritable(RuntimeException failure) {
-    return cause(failure).filter(SqlFailure::notWritable).isPresent();
+  /** Whether the connections that there are to the server are of no more use. */
+  public static boolean spent(RuntimeException failure) {
+    return cause(failure).filter(SqlFailure::spent).isPresent();
   }
 
-  private static boolean notWritable(SQLException e) {
-    return NOT_WRITABLE.contains(e.getErrorCode());
+  private static boolean spent(SQLException e) {
+    return NOT_WRITABLE.contains(e.getErrorCode()) || e.getErrorCode() == TOO_MANY_STATEMENTS;
   }
 
   private static boolean away(SQLException e) {

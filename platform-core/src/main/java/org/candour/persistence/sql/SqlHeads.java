@@ -128,6 +128,15 @@ public record SqlHeads(Sql sql) implements Store.Heads {
 
   @Override
   public List<String> erased(PartnershipId p, List<String> subjects) {
+    return subjects.isEmpty()
+        ? erasedIn(p, subjects)
+        : Sql.parts(subjects).stream()
+            .flatMap(some -> erasedIn(p, some).stream())
+            .sorted()
+            .toList();
+  }
+
+  private List<String> erasedIn(PartnershipId p, List<String> subjects) {
     List<Object> asked = new ArrayList<>(List.of(p.value()));
     asked.addAll(subjects);
     return sql.query(
