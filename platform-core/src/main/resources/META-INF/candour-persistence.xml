@@ -13,7 +13,7 @@
     <validation-mode>NONE</validation-mode>
     <properties>
       <property name="jakarta.persistence.schema-generation.database.action" value="none"/>
-      <property name="eclipselink.target-database" value="org.candour.persistence.NoAutoCommit"/>
+      <property name="eclipselink.target-database" value="org.candour.persistence.Dialect"/>
       <property name="eclipselink.jdbc.batch-writing" value="JDBC"/>
       <property name="eclipselink.jdbc.batch-writing.size" value="200"/>
       <!-- what is read in a transaction is read on its connection, and sees what it wrote -->
