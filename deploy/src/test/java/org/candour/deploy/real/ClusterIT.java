@@ -1,6 +1,7 @@
 package org.candour.deploy.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -160,7 +162,7 @@ class ClusterIT {
 
   /** It is told so by the answer to whatever it sends next: here, to a statement that is new. */
   @Test
-  void a_transaction_that_the_cluster_undid_goes_no_further() {
+  void a_transaction_that_the_cluster_undid_goes_no_further() throws SQLException {
     PartnershipId p = new PartnershipId(RealService.PARTNERSHIP);
     try (OpenStore one = store(0);
         OpenStore other = store(1)) {
@@ -174,6 +176,11 @@ class ClusterIT {
                     LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // until it arrives
                     return tx.cases().byId(p, "none");
                   }));
+    } finally { // a number without its case is a fault of the record
+      try (Connection owner = databases.asOwner();
+          Statement statement = owner.createStatement()) {
+        statement.execute("delete from reference_counter where for_year = 2001");
+      }
     }
   }
 
@@ -258,6 +265,7 @@ class ClusterIT {
     ServiceNode node = nodes.get(which / 2);
     node.kill();
     node.start();
+    assertFalse(node.startedTwice(), "first as it was when it was killed, then as it is");
     return "service";
   }
 

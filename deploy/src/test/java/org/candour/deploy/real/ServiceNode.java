@@ -1,6 +1,8 @@
 package org.candour.deploy.real;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,6 +35,12 @@ final class ServiceNode implements AutoCloseable {
   void kill() {
     running.process().destroyForcibly();
     running.process().onExit().join();
+  }
+
+  /** The server says so of an application that it starts by itself. */
+  boolean startedTwice() throws IOException {
+    return Files.readString(home.resolve("server/server.0.log"))
+        .contains("Loading application candour done");
   }
 
   URI address() {
