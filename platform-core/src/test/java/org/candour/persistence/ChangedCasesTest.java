@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.casework.ChangeMark;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Terms;
@@ -70,6 +71,15 @@ class ChangedCasesTest {
     assertEquals(2, page.cases().total());
     records(panel, one);
     assertEquals(List.of(one), references(read(panel, "manager", mark(page))));
+  }
+
+  @Test
+  void gets_all_of_many_that_changed_at_once(TestStore db) {
+    Panel panel = Panel.appointed(db);
+    List<String> many = Stream.generate(() -> referred(panel)).limit(7).toList();
+    var all = read(panel, "manager", BEGINNING);
+    assertEquals(many, references(all));
+    assertEquals(List.of(), references(read(panel, "manager", mark(all))));
   }
 
   /** The first is begun before and committed after somebody read past the second. */

@@ -103,24 +103,6 @@ public record Sql(Connection connection) {
     }
   }
 
-  /** The same statement for each of these, sent together. */
-  void batch(String sql, List<? extends List<?>> rows) {
-    if (rows.isEmpty()) {
-      return;
-    }
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (List<? extends List<?>> some : parts(rows)) {
-        for (List<?> row : some) {
-          fill(statement, row);
-          statement.addBatch();
-        }
-        statement.executeBatch();
-      }
-    } catch (SQLException e) {
-      throw new SqlFailure(e);
-    }
-  }
-
   /** False when a row with the same key is there already; the transaction goes on. */
   public boolean insertNew(String sql, @Nullable Object... values) {
     try {

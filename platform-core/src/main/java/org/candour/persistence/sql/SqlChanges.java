@@ -49,11 +49,18 @@ public record SqlChanges(Sql sql) implements Store.CaseChanges, Callbacks {
                 row -> row.getLong(1),
                 List.of(p.value()))
             .get(0);
-    List<List<Object>> numbered = new ArrayList<>();
-    for (String id : waiting) {
-      numbered.add(List.of(last - waiting.size() + numbered.size() + 1, p.value(), id));
-    }
-    sql.batch("update review_case set changed = ? where partnership = ? and id = ?", numbered);
+    List<Object> values = new ArrayList<>(List.of(last - waiting.size()));
+    values.addAll(waiting);
+    values.add(p.value());
+    values.addAll(waiting);
+    String ids = Sql.placeholders(waiting);
+    sql.update(
+        "update review_case set changed = ? + field(id, "
+            + ids
+            + ") where partnership = ? and id in ("
+            + ids
+            + ")",
+        values.toArray());
     return waiting.size() == TOGETHER;
   }
 

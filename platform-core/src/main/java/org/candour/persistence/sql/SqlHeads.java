@@ -22,8 +22,7 @@ import org.candour.tenancy.PartnershipId;
 /** Signed heads and their leaves. */
 public record SqlHeads(Sql sql) implements Store.Heads {
   private static final String LEAF =
-      "insert into head_leaf (partnership, counter, kind, id, place, hash, entries)"
-          + " values (?, ?, ?, ?, ?, ?, ?)";
+      "head_leaf (partnership, counter, kind, id, place, hash, entries)";
 
   @Override
   public List<PublicKeyOf> keys(PartnershipId p) {
@@ -110,7 +109,7 @@ public record SqlHeads(Sql sql) implements Store.Heads {
         ColumnTimes.kept(head.made()),
         Octets.utf8(head.text()).array(),
         signed.signature().array());
-    sql.batch(
+    sql.insert(
         LEAF,
         anew.stream()
             .map(
@@ -123,7 +122,8 @@ public record SqlHeads(Sql sql) implements Store.Heads {
                         leaf.place(),
                         leaf.hash().array(),
                         leaf.entries().array()))
-            .toList());
+            .toList(),
+        "");
   }
 
   @Override
