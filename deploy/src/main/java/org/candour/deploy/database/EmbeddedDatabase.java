@@ -5,6 +5,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Home;
 
@@ -20,14 +24,19 @@ public final class EmbeddedDatabase implements AutoCloseable {
   /** A query of a client that has gone away runs on, so none may run longer than this. */
   static final Duration LONGEST_STATEMENT = Duration.ofSeconds(60);
 
-  private final ServerProcess process;
-  private final DatabaseLogin owner;
-  private final DatabaseLogin runtime;
+  private static final Logger LOG = Logger.getLogger(EmbeddedDatabase.class.getName());
+  private static final Executor IN_A_WHILE = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 
-  private EmbeddedDatabase(ServerProcess process, DatabaseLogin owner, DatabaseLogin runtime) {
-    this.process = process;
-    this.owner = owner;
-    this.runtime = runtime;
+  private final ServerOptions options;
+  private final Accounts accounts;
+  private ServerProcess process;
+  private boolean closed;
+
+  private EmbeddedDatabase(ServerOptions options, Accounts accounts, Path log, PidFile pid)
+      throws CannotStart {
+    this.options = options;
+    this.accounts = accounts;
+    this.process = ready(options, accounts, log, pid);
   }
 
   /**
@@ -47,30 +56,60 @@ public final class EmbeddedDatabase implements AutoCloseable {
     DataFolder data = new DataFolder(folder.resolve("data"));
     pid.stopOrphan(data.path());
     data.prepare(server);
-    Accounts accounts = Accounts.withNewPasswords();
-    int port = freePort();
-    Path init = accounts.writeTo(folder.resolve("accounts.sql"));
-    ServerProcess process =
-        new ServerOptions(server, data.path(), init, port, longestStatement)
-            .launch(folder.resolve("server.log"), pid);
-    process.awaitReady(port);
-    Accounts.remove(init);
-    return new EmbeddedDatabase(process, accounts.owner(port), accounts.runtime(port));
+    ServerOptions options =
+        new ServerOptions(
+            server, data.path(), folder.resolve("accounts.sql"), freePort(), longestStatement);
+    EmbeddedDatabase database =
+        new EmbeddedDatabase(
+            options, Accounts.withNewPasswords(), folder.resolve("server.log"), pid);
+    database.watch();
+    return database;
+  }
+
+  private static ServerProcess ready(
+      ServerOptions options, Accounts accounts, Path log, PidFile pid) throws CannotStart {
+    Path init = accounts.writeTo(options.init());
+    try {
+      ServerProcess process = options.launch(log, pid);
+      process.awaitReady(options.port());
+      return process;
+    } finally {
+      Accounts.remove(init);
+    }
+  }
+
+  private synchronized void watch() {
+    var unused = process.process().onExit().thenRunAsync(this::startAgain, IN_A_WHILE);
+  }
+
+  /** Nobody else would: at the same port and with the same passwords, until it is there. */
+  private synchronized void startAgain() {
+    if (closed) {
+      return;
+    }
+    LOG.severe(() -> "The database has ended, and is started again. See " + process.log() + ".");
+    try {
+      process = ready(options, accounts, process.log(), process.pid());
+    } catch (CannotStart e) {
+      LOG.severe(e.getMessage());
+    }
+    watch();
   }
 
   /** The user that owns the schema; its statements may take as long as they need. */
   public DatabaseLogin owner() {
-    return owner;
+    return accounts.owner(options.port());
   }
 
   /** The user the service works as. */
   public DatabaseLogin runtime() {
-    return runtime;
+    return accounts.runtime(options.port());
   }
 
   /** Stops the server in good order; returns when it has gone. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    closed = true;
     process.stop();
   }
 

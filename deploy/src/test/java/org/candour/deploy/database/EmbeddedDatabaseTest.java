@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Home;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +59,24 @@ class EmbeddedDatabaseTest {
       statement.execute("CREATE TABLE IF NOT EXISTS not_granted (id INT PRIMARY KEY)");
     }
     assertThrows(SQLException.class, () -> connect(database.runtime()));
+  }
+
+  @Test
+  void comes_back_by_itself_when_it_was_killed() throws Exception {
+    Path pid = home.folder().resolve("database/server.pid");
+    ProcessHandle killed = ProcessHandle.of(Long.parseLong(Files.readString(pid))).orElseThrow();
+    killed.destroyForcibly();
+    killed.onExit().join();
+    Instant last = Instant.now().plusSeconds(60);
+    String said = "";
+    while (said.isEmpty() && Instant.now().isBefore(last)) {
+      try {
+        said = answer("SELECT 'back'");
+      } catch (SQLException notYet) {
+        Thread.sleep(200);
+      }
+    }
+    assertEquals("back", said);
   }
 
   @Test
