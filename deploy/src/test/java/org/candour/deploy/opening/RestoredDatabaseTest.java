@@ -402,7 +402,9 @@ class RestoredDatabaseTest {
     refused(
         "by a newer release",
         listed("backup.json", about.replaceFirst("\"schema\":[0-9]+", "\"schema\":999")));
-    refused("rows of “subject” are missing", listed("rows/subject.jsonl.gz", ""));
+    Path fewer = listed("rows/subject.jsonl.gz", "");
+    refused("its seal does not hold", fewer);
+    assertTrue(restored(fewer, "no-keys").contains("rows of “subject” are missing"));
     assertTrue(
         restored(backup, keys.resolve("nowhere").toString()).contains("no attached file opens"));
     assertThrows(IllegalStateException.class, RestoredDatabaseTest::bringUp, "it was cut off");

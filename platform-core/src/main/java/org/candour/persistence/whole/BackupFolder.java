@@ -17,6 +17,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.candour.proof.PublicKeyOf;
 
 /**
  * A folder with a whole database. What it is made of stands in its manifest, which is written last:
@@ -189,6 +191,13 @@ record BackupFolder(Path path, Map<String, String> written) {
   /** What it says of itself. */
   JsonNode about() throws IOException, CannotImport {
     return RowText.read(Files.readString(path.resolve(ABOUT)));
+  }
+
+  /** How its seal stands by these keys. */
+  WholeSeal.State seal(List<PublicKeyOf> keys) throws IOException, CannotImport {
+    Map<String, String> others = new TreeMap<>(written);
+    others.remove(ABOUT);
+    return WholeSeal.of(about(), others, keys);
   }
 
   /** The rows of a table, a line each; none where it has no such table. */

@@ -1,6 +1,7 @@
 package org.candour.persistence.whole;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -115,8 +116,10 @@ public final class DatabaseBackup {
     about.put("log", log.place());
     about.put("keys", keys.which());
     about.put("rows", rows);
-    folder.text(BackupFolder.ABOUT, new ObjectMapper().writeValueAsString(about) + "\n");
     folder.text(BackupFolder.READ_ME, BackupFolder.READ_ME_TEXT);
+    ObjectNode sealed = new ObjectMapper().valueToTree(about);
+    keys.signing().ifPresent(key -> WholeSeal.set(sealed, folder.written(), key));
+    folder.text(BackupFolder.ABOUT, sealed + "\n");
     folder.check();
     long all = rows.values().stream().mapToLong(Long::longValue).sum();
     to.println(

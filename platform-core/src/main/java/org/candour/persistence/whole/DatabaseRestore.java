@@ -106,6 +106,11 @@ public final class DatabaseRestore {
       Optional<Path> copies =
           Optional.of(keys).filter(k -> !k.equals(KeysFolder.NONE)).map(Path::of);
       own.check(copies, about.path("keys"));
+      WholeSeal.State seal = backup.seal(own.trusted(copies));
+      if (seal == WholeSeal.State.BROKEN) {
+        throw new CannotImport(
+            "This backup was changed: its seal does not hold. Take another one.");
+      }
       DatabaseRestore restore = new DatabaseRestore(connection, backup, about);
       List<String> newer = restore.headsFit(Path.of(heads));
       restore.empty();
@@ -115,6 +120,10 @@ public final class DatabaseRestore {
         own.takeFrom(copies.get());
       }
       restore.say(to, holds, newer, heads, back);
+      if (seal == WholeSeal.State.UNKNOWN) {
+        to.println(
+            "It has no seal, or the key of its seal is not here. So it is not known whether names and lists in it were changed.");
+      }
       return holds ? DONE : NOT_AS_WRITTEN;
     } catch (CannotImport e) {
       to.println("Nothing was restored. " + e.getMessage());
@@ -179,7 +188,7 @@ public final class DatabaseRestore {
     boolean cutOff = tables.contains("restored") && new SqlRestores(sql).cutOff();
     List<String> there =
         tables.contains("partnership")
-            ? sql.query("select name from partnership", row -> row.getString(1), List.of())
+            ? sql.query("select distinct name from partnership", row -> row.getString(1), List.of())
             : List.of();
     if (!cutOff && !there.isEmpty()) {
       throw new CannotImport(

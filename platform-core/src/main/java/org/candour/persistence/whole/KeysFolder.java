@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.files.FileKeys;
 import org.candour.proof.Octets;
+import org.candour.proof.PublicKeyOf;
 import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 
@@ -38,6 +41,25 @@ record KeysFolder(Path heads, Path files) {
       which.put(OPENS, opens(files));
     }
     return which;
+  }
+
+  /** The key that signs, if it is here. */
+  Optional<SigningKey> signing() throws IOException {
+    return Files.exists(heads)
+        ? Optional.of(SigningKey.ofPem(Files.readString(heads)))
+        : Optional.empty();
+  }
+
+  /** What a seal may be checked by: the key that is here, and the copy in this folder. */
+  List<PublicKeyOf> trusted(Optional<Path> copies) throws IOException {
+    List<PublicKeyOf> all = new ArrayList<>();
+    signing().ifPresent(key -> all.add(key.known()));
+    if (copies.isPresent()) {
+      new KeysFolder(copies.get().resolve(SIGNS), files)
+          .signing()
+          .ifPresent(key -> all.add(key.known()));
+    }
+    return all;
   }
 
   private static String signs(Path file) throws IOException {

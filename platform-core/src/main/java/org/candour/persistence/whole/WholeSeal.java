@@ -10,9 +10,9 @@ import org.candour.proof.PublicKeyOf;
 import org.candour.proof.SigningKey;
 
 /**
- * The signature over all that a file with a whole partnership holds, by the key that signs its
- * record. The names of people and the lists are no part of the record: only this tells that
- * somebody changed them, and the manifest alike.
+ * The signature over all that a backup, or a file with a whole partnership, holds, by the key that
+ * signs its record. The names of people and the lists are no part of the record: only this tells
+ * that somebody changed them, and the manifest alike.
  */
 final class WholeSeal {
   /** Where it stands in what the file says of itself. Earlier releases wrote none. */
