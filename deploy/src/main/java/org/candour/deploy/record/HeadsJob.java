@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.casework.record.AfterRestore;
@@ -33,6 +34,7 @@ public class HeadsJob {
   private static final long SOON = 5;
 
   private final String node = UUID.randomUUID().toString();
+  private final AtomicBoolean first = new AtomicBoolean(true);
   private final Store store;
   private final SignedHeads heads;
   private final AfterRestore restore;
@@ -74,15 +76,20 @@ public class HeadsJob {
   /** One round. What fails in one partnership or in one round is tried again in the next. */
   private void round() {
     try {
-      // half as long again as a round: the node that has it keeps it, another takes over soon
-      if (!restore.waits()
-          && store.untilDone(
-              tx -> tx.leases().tryLease(LEASE, node, interval.plus(interval.dividedBy(2))))) {
+      if (!restore.waits() && mayGo()) {
         heads.partnerships().forEach(this::seal);
       }
     } catch (RuntimeException e) {
       LOG.log(Level.SEVERE, "no heads were signed in this round", e);
     }
+  }
+
+  /** The first round goes without the lease, which may still be that of the process before. */
+  private boolean mayGo() {
+    // half as long again as a round: the node that has it keeps it, another takes over soon
+    Duration lease = interval.plus(interval.dividedBy(2));
+    boolean ours = store.untilDone(tx -> tx.leases().tryLease(LEASE, node, lease));
+    return first.getAndSet(false) || ours;
   }
 
   private void seal(PartnershipId partnership) {
