@@ -436,8 +436,15 @@ final class CaseEntryKinds {
 
   private String[] erased(ValuesErased it) {
     return it.erased().stream()
-        .map(e -> FrameworkNames.field(framework, e.field()) + ", in entry " + e.place() + ".")
+        .map(e -> erased(e.field()) + ", in entry " + e.place() + ".")
         .toArray(String[]::new);
+  }
+
+  /** Many entries have a reason, also where a framework asks for something by that id. */
+  private String erased(String field) {
+    return field.equals(Happening.OfRecord.REASON)
+        ? FrameworkNames.own(field)
+        : FrameworkNames.field(framework, field);
   }
 
   private String corrects(String field) {

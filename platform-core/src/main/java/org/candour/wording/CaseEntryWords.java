@@ -40,11 +40,14 @@ public record CaseEntryWords(
     Stamp stamp = entry.stamp();
     EntryText text = text(entry);
     String capacity = stamp.by().capacity();
+    String name = people.apply(stamp.by().person());
     return new EntryWords(
         entry,
         text.title(),
         text.says(),
-        people.apply(stamp.by().person()) + (capacity.isEmpty() ? "" : ", " + capacity),
+        name.equalsIgnoreCase(capacity)
+            ? capacity
+            : name + (capacity.isEmpty() ? "" : ", " + capacity),
         answers(entry),
         new CorrectedEntry(entry, history).words(framework));
   }

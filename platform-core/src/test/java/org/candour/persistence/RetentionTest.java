@@ -34,6 +34,7 @@ import org.candour.casework.request.Policies;
 import org.candour.casework.retention.RecordOf;
 import org.candour.casework.retention.RetentionService;
 import org.candour.casework.retention.RetentionView;
+import org.candour.casework.store.Ids;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
@@ -245,6 +246,14 @@ class RetentionTest {
     assertEquals(
         List.of("This case was past its time, and was erased on 3 February 2028."),
         refused(unit.records(its, new Command.RecordFacts(Map.of("name", new Value.Text("Ida"))))));
+    assertEquals(
+        List.of("This case was past its time, and was erased on 3 February 2028."),
+        refused(unit.records(its, new Command.Correct(2, "name", new Value.Text("Ida")))));
+    assertEquals(
+        Optional.empty(),
+        unit.casework()
+            .notes()
+            .keep(unit.who(), its.reference(), "n", "Quill", Optional.empty(), false));
     unit.verifies(heads);
   }
 
@@ -421,6 +430,36 @@ class RetentionTest {
             then.now(),
             Octets.utf8("More Tea"));
     db.run(tx -> tx.minutes().put(db.here(), unsent));
+    String item =
+        db.store()
+            .inTransaction(
+                tx ->
+                    tx.meetings()
+                        .ofCase(
+                            db.here(),
+                            tx.cases().byReference(db.here(), its.reference()).orElseThrow().id()))
+            .get(0)
+            .item()
+            .item();
+    long sent =
+        db.store().inTransaction(tx -> tx.journals().of(db.here(), Ids.ofBody("panel")).size());
+    Command.Erase note = new Command.Erase(List.of(new Command.Erase.Answer(sent, item)), "Asked.");
+    done(then.does(its, new Command.PlaceHold("An inquest.")));
+    assertEquals(
+        List.of("The case has been on hold since 2 February 2026, so nothing of it can be erased."),
+        refused(
+            then.casework()
+                .meetings()
+                .on(then.who(), "panel", decided.meeting(), note, Terms.now())));
+    done(then.does(its, new Command.LiftHold("It is over.")));
+    new Panel(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
+    Who other = then.who("other");
+    Command.OnAccess conflict = new Command.DeclareConflict(other.person(), "A neighbour.");
+    done(then.casework().access().on(other, its.reference(), conflict, Terms.now()));
+    assertEquals(
+        List.of("This meeting shows you no such item on its agenda."),
+        refused(
+            then.casework().meetings().on(other, "panel", decided.meeting(), note, Terms.now())));
     Terms why =
         new Terms(
             Basis.ACT, Optional.empty(), Optional.of("Twice."), Optional.empty(), Optional.empty());

@@ -106,6 +106,9 @@ class RetentionIT extends BrowserTest {
     page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
     v.press("Erase the record");
     v.says("There is nothing to erase");
+    page.navigate(aCase);
+    v.says("What was personal in this case was erased on");
+    assertFalse(page.content().contains("take this back"));
     page.navigate(aCase + "/history");
     v.says("Erased as past its time");
     screenshot(page, "retention-history");

@@ -1,5 +1,6 @@
 package org.candour.casework.cases;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.candour.engine.progress.WhenRead;
 import org.candour.framework.Framework;
 import org.candour.framework.History;
 import org.candour.journal.Entry;
+import org.candour.journal.Happening;
 import org.candour.pathway.Access;
 import org.candour.rule.Reason;
 import org.candour.wording.CaseEntryWords;
@@ -105,6 +107,14 @@ public record CaseView(
         toDeclare,
         keeping,
         tag);
+  }
+
+  /** The day on which it was erased as past its time, if it was. */
+  public Optional<LocalDate> erased() {
+    return history.stream()
+        .filter(entry -> entry.what() instanceof Happening.RetentionEnded)
+        .findFirst()
+        .map(entry -> entry.stamp().happened().day());
   }
 
   /** Whether this is for them to do. */

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.body.Mode;
 import org.candour.casework.cases.CaseEntries;
 import org.candour.casework.command.Command;
@@ -28,6 +30,7 @@ import org.candour.engine.meetings.MeetingStanding.ItemStanding;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.journal.Happening.Erasure;
+import org.candour.journal.Happening.ItemListed;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.journal.Subject;
 import org.candour.proof.Octets;
@@ -104,7 +107,25 @@ record MeetingEntries(CaseEntries cases, String body) {
 
   /** Erases what the engine admits: the body's journal, read again. */
   PartnershipData.Journal erase(PartnershipData.Journal journal, Command.Erase it) {
-    return erase(journal, List.of(ErasedValues.what(it, journal.entries())));
+    ValuesErased what = ErasedValues.what(it, journal.entries());
+    Set<String> fields = what.erased().stream().map(Erasure::field).collect(Collectors.toSet());
+    for (Entry entry : journal.entries()) {
+      if (entry.what() instanceof ItemListed item && fields.contains(item.item())) {
+        mayLoseNotes(item.caseId());
+      }
+    }
+    return erase(journal, List.of(what));
+  }
+
+  /** What minutes note about a case is of that case: it has to open, and not be on hold. */
+  private void mayLoseNotes(String caseId) {
+    if (!change().request().opens(caseId)) {
+      throw noSuchItem();
+    }
+    Optional<Reason> held = Engine.held(change().data().caseFile(caseId, now()).caseFile());
+    if (held.isPresent() && change().caller().runs()) {
+      throw new Undone(new Outcome.Refused<>(List.of(held.get())));
+    }
   }
 
   PartnershipData.Journal erase(PartnershipData.Journal journal, List<Happening> what) {

@@ -13,6 +13,7 @@ import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.notes.OwnNoteRow;
 import org.candour.engine.Engine;
+import org.candour.journal.Happening.RetentionEnded;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
@@ -87,7 +88,13 @@ public record NoteService(QueryRunner queries) {
           List<OwnNote> before = notes(request, opened.row().id());
           boolean room =
               before.size() < MOST || before.stream().anyMatch(note -> note.id().equals(id));
-          if (request.caller().closed() || !opened.undeclared().isEmpty() || !room || !fits(id)) {
+          boolean erased =
+              opened.journal().entries().stream().anyMatch(e -> e.what() instanceof RetentionEnded);
+          if (request.caller().closed()
+              || erased
+              || !opened.undeclared().isEmpty()
+              || !room
+              || !fits(id)) {
             return Optional.empty();
           }
           OwnNote note = new OwnNote(id, text.strip(), request.now(), by, by.isPresent() && done);

@@ -102,7 +102,7 @@ record RetentionList(KeptRecords records) {
       RetentionStanding its = all.standing(person, records.retention()).orElseThrow();
       if (its.hold().isPresent()) {
         held.add(records.row(new RecordOf.Person(person), its));
-      } else if (its.isPast(records.today()) && !its.personal().isEmpty()) {
+      } else if (its.isPast(records.today()) && all.knows(person)) {
         past.add(records.row(new RecordOf.Person(person), its));
       }
     }

@@ -68,7 +68,7 @@ public final class CaseJudges {
             .filter(entry -> entry.what() instanceof RetentionEnded)
             .findFirst()
             .map(RetentionJudge::erased);
-    if (erased.isPresent() && !SetAsideJudge.isStillDone(what)) {
+    if (erased.isPresent() && (what instanceof Corrected || !SetAsideJudge.isStillDone(what))) {
       judgement.against(erased);
       return;
     }

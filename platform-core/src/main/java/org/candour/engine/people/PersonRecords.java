@@ -66,6 +66,13 @@ public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
     return what instanceof OfRecord it ? it.person() : Optional.empty();
   }
 
+  /** Whether anything personal is left of them, but for why the rest was erased. */
+  public boolean knows(PersonId person) {
+    return entries.getOrDefault(person, List.of()).stream()
+        .filter(entry -> !(entry.what() instanceof Happening.ValuesErased))
+        .anyMatch(entry -> !RetentionStanding.personal(entry).isEmpty());
+  }
+
   /** How it stands with keeping them; empty where nobody is known by this id. */
   public Optional<RetentionStanding> standing(PersonId person, Retention retention) {
     return Optional.ofNullable(entries.get(person))

@@ -11,6 +11,7 @@ import org.candour.engine.progress.OpenedByMistake;
 import org.candour.engine.progress.ReviewStanding;
 import org.candour.journal.Happening.Corrected;
 import org.candour.pathway.ReviewType;
+import org.candour.time.Civil;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param who whom it is about; empty while no name is known. It never stands in the title, which a
  *     browser keeps
  * @param mistake that it was opened by mistake; empty words where it was meant
+ * @param erased the day on which it was erased as past its time; empty where it was not
  * @param setAside where the business unit closes it as that; empty where it cannot
  */
 public record CaseHead(
@@ -35,6 +37,7 @@ public record CaseHead(
     String base,
     List<Link> tabs,
     Mistake mistake,
+    String erased,
     String setAside) {
 
   /**
@@ -62,7 +65,7 @@ public record CaseHead(
     }
 
     private static String takeBack(CaseView view, String base, OpenedByMistake its) {
-      return view.caller().runs()
+      return view.caller().runs() && view.erased().isEmpty()
           ? base
               + Addresses.of("history", Long.toString(its.place()), "correct")
               + "?field="
@@ -106,6 +109,7 @@ public record CaseHead(
         base,
         tabs(caller, base, open),
         Mistake.of(view, base),
+        view.erased().map(Civil::words).orElse(""),
         caller.runs() && view.assessment().mistake().isEmpty() ? base + "/set-aside" : "");
   }
 
@@ -128,6 +132,7 @@ public record CaseHead(
                 mistake.instead(),
                 cases + Addresses.of(mistake.instead()),
                 mistake.takeBack()),
+            erased,
             setAside)
         : this;
   }

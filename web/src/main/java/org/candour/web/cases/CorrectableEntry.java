@@ -36,6 +36,7 @@ public record CorrectableEntry(CaseView view, Entry entry) {
     boolean own = entry.stamp().by().person().equals(caller.who().person());
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !corrected().withdrawn()
+        && view.erased().isEmpty()
         && (entry.what() instanceof Happening.ScrutinyNoted
             ? own && caller.scrutinises()
             : own || (caller.runs() && !view.answered().contains(entry.place())));

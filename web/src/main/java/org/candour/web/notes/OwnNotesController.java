@@ -89,7 +89,9 @@ public class OwnNotesController {
                     List.of(
                         FieldError.input(
                             OwnNoteForm.TEXT,
-                            "Nothing more can be kept on this case. Take a note away first")),
+                            view.erased().isPresent()
+                                ? "This case was erased, so nothing more can be kept on it"
+                                : "Nothing more can be kept on this case. Take a note away first")),
                     null));
   }
 
