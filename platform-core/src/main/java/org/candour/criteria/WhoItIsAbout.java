@@ -40,21 +40,21 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
   public static WhoItIsAbout of(Facts facts) {
     return new WhoItIsAbout(
         facts.values().keySet().stream()
-            .filter(id -> NAME.matcher(id).matches())
+            .filter(id -> facts.of(id) instanceof Value.Text && NAME.matcher(id).matches())
             .sorted(
                 Comparator.comparing((String id) -> id.endsWith("known-as"))
                     .thenComparing(Comparator.naturalOrder()))
             .map(facts::of)
-            .filter(Value.Text.class::isInstance)
             .map(value -> ((Value.Text) value).text().strip())
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList(),
         facts.values().keySet().stream()
+            .filter(
+                id -> facts.of(id) instanceof Value.Moment || facts.of(id) instanceof Value.Partly)
             .filter(id -> BORN.matcher(id).matches())
             .sorted()
             .map(facts::of)
-            .filter(value -> value instanceof Value.Moment || value instanceof Value.Partly)
             .map(Value::words)
             .findFirst());
   }

@@ -160,6 +160,8 @@ public record CaseEntries(Change change) {
     Derived derived = derived(id, admitted);
     JournalWriter writer = change.writer();
     writer.begin(id, derived.after());
+    new NewlyTheirs(change, id, admitted, derived.after()).tell(admitted, Optional.empty());
+    tellPrograms(id, admitted, derived.after(), admitted);
     String reference = reference();
     List<Entry> all = new ArrayList<>(admitted);
     all.set(0, admitted.get(0).saying(new Happening.CaseOpened(reference)));
@@ -168,8 +170,6 @@ public record CaseEntries(Change change) {
         writer.append(id, all, PartnershipData.Journal.begun().head(), change.caller().framework());
     change.data().created(id);
     CaseRow row = writer.openCase(id, after, head, derived.openings(), change.data().calendar());
-    new NewlyTheirs(change, id, all, after).tell(all, Optional.empty());
-    tellPrograms(id, all, after, all);
     return new Grown(row, all, after, head);
   }
 

@@ -3,24 +3,26 @@ package org.candour.engine.access;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.engine.progress.WhenRead;
 
 /**
  * Whether a case opens for somebody. It is closed without a ground, and then says nothing of why.
  *
+ * @param open whether it opens
  * @param grounds each of which opens it
  */
-public record AccessGrounds(List<Ground> grounds) {
+public record AccessGrounds(boolean open, List<Ground> grounds) {
   public AccessGrounds {
-    grounds = List.copyOf(grounds);
+    grounds = WhenRead.orCopy(grounds);
+  }
+
+  /** It opens where there is any. */
+  public AccessGrounds(List<Ground> grounds) {
+    this(!grounds.isEmpty(), grounds);
   }
 
   static AccessGrounds closed() {
     return new AccessGrounds(List.of());
-  }
-
-  /** Whether it opens. */
-  public boolean open() {
-    return !grounds.isEmpty();
   }
 
   /** Whether it opens by what somebody does for the partnership, and not by taking part in it. */

@@ -18,6 +18,8 @@ import org.candour.engine.involved.Concerned.By;
 import org.candour.engine.involved.Concerned.Concern;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.WhenRead;
+import org.candour.engine.ruling.Authority;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
@@ -33,13 +35,22 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
 
   public AccessGrounds of(PersonId person) {
     LocalDate day = Civil.dayOf(whole.about());
-    Standing standing =
-        Standing.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
     AccessRecord record = AccessRecord.of(caseFile.journal());
     if (record.excluded().containsKey(person)
         || caseFile.held(whole.about()).heldBy(person, day).isEmpty()) {
       return AccessGrounds.closed();
     }
+    // an office opens it, so on what other grounds is for whoever reads them
+    Authority authority =
+        Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
+    return authority.office(person).isPresent()
+        ? new AccessGrounds(true, new WhenRead<>(() -> grounds(person, day, record)))
+        : new AccessGrounds(grounds(person, day, record));
+  }
+
+  private List<Ground> grounds(PersonId person, LocalDate day, AccessRecord record) {
+    Standing standing =
+        Standing.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
     Map<String, Ground> grounds = new LinkedHashMap<>();
     standing.everyCase().ifPresent(post -> add(grounds, new Ground(post, true, Optional.empty())));
     Consumer<Party> opens =
@@ -52,7 +63,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     if (grounds.isEmpty()) { // it takes another assessment
       new FormerOpenings(caseFile).all().forEach(opens);
     }
-    return new AccessGrounds(List.copyOf(grounds.values()));
+    return List.copyOf(grounds.values());
   }
 
   private static void add(Map<String, Ground> grounds, Ground ground) {

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -231,9 +232,23 @@ public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
     List<Object> rows = new ArrayList<>(openings.parties());
     rows.addAll(openings.excluded());
     rows.addAll(openings.waiting().entrySet());
-    rows.addAll(due);
+    due.forEach(row -> rows.add(line(row)));
     String all = rows.stream().map(Object::toString).sorted().collect(Collectors.joining("\n"));
     return Arrays.copyOf(Octets.utf8(all).sha256().array(), DIGEST);
+  }
+
+  /** All of a row, in fewer signs and less time than it says of itself. */
+  private static String line(DueRow row) {
+    return String.join(
+        "|",
+        row.review().orElse(""),
+        row.rule(),
+        row.step(),
+        row.owes(),
+        Integer.toString(row.rung()),
+        row.occurrence(),
+        row.dueAt().getEpochSecond() + "." + row.dueAt().get(ChronoField.NANO_OF_SECOND),
+        row.state());
   }
 
   private boolean update(
