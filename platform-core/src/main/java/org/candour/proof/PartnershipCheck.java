@@ -99,8 +99,9 @@ public final class PartnershipCheck {
     if (refusals > 0) {
       found.add(
           Words.count(refusals, "entry")
-              + (refusals == 1 ? " is a refusal" : " are refusals")
-              + ", in a chain of their own.");
+              + (refusals == 1
+                  ? " is a refusal, in a chain of its own."
+                  : " are refusals, in a chain of their own."));
     }
     heads
         .newest()

@@ -90,7 +90,7 @@ class BackupCommandIT {
     Path full = folder.resolve("full");
     run(
         2,
-        "There is no backup.",
+        "No backup was made.",
         List.of("sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"),
         home,
         "backup",

@@ -84,7 +84,7 @@ public final class DatabaseBackup {
       return holds ? DONE : NOT_AS_WRITTEN;
     } catch (CannotImport | SQLException | IOException | RuntimeException e) {
       begun.ifPresent(BackupFolder::remove);
-      to.println("There is no backup. " + e.getMessage());
+      to.println("No backup was made. " + e.getMessage());
       return NOT_DONE;
     }
   }
