@@ -13,6 +13,7 @@ import org.candour.persistence.sql.SqlFilesCheck;
 import org.candour.persistence.sql.SqlHoldings;
 import org.candour.proof.Checked;
 import org.candour.proof.HeadsFolder;
+import org.candour.proof.Outside;
 import org.candour.proof.PartnershipCheck;
 import org.candour.proof.Verify;
 import org.candour.tenancy.PartnershipId;
@@ -60,13 +61,16 @@ public final class RecordCheck {
           to.println("There is no partnership “" + one + "” in this database.");
           worst = Math.max(worst, Verify.UNCHECKED);
         } else {
-          Checked checked = check(sql, new PartnershipId(one), heads);
+          // the database is looked at anew after the folder, or it would lack a head signed between
+          Outside outside = heads.outside(one);
+          connection.rollback();
+          Checked checked = check(sql, new PartnershipId(one), outside);
           checked.lines().forEach(to::println);
           worst = Math.max(worst, checked.holds() ? Verify.HOLDS : Verify.FAULT);
         }
       }
       return worst;
-    } catch (SQLException | UncheckedIOException | IllegalStateException e) {
+    } catch (SQLException | IOException | UncheckedIOException | IllegalStateException e) {
       to.println("The record could not be checked: " + e.getMessage());
       return Verify.UNCHECKED;
     }
@@ -75,10 +79,13 @@ public final class RecordCheck {
   /** Checks one of them in this transaction. */
   public static Checked check(Sql sql, PartnershipId p, HeadsFolder heads) {
     try {
-      Checked record = PartnershipCheck.of(new SqlHoldings(sql, p), heads.outside(p.value()));
-      return new SqlFilesCheck(sql, p).after(record);
+      return check(sql, p, heads.outside(p.value()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static Checked check(Sql sql, PartnershipId p, Outside outside) {
+    return new SqlFilesCheck(sql, p).after(PartnershipCheck.of(new SqlHoldings(sql, p), outside));
   }
 }
