@@ -8,11 +8,11 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.casework.record.AfterRestore;
@@ -34,7 +34,7 @@ public class HeadsJob {
   private static final long SOON = 5;
 
   private final String node = UUID.randomUUID().toString();
-  private final AtomicBoolean first = new AtomicBoolean(true);
+  private final Instant begun = Instant.now();
   private final Store store;
   private final SignedHeads heads;
   private final AfterRestore restore;
@@ -84,12 +84,12 @@ public class HeadsJob {
     }
   }
 
-  /** The first round goes without the lease, which may still be that of the process before. */
+  /** For as long as a lease lasts it goes without one: that may be of the process before. */
   private boolean mayGo() {
     // half as long again as a round: the node that has it keeps it, another takes over soon
     Duration lease = interval.plus(interval.dividedBy(2));
     boolean ours = store.untilDone(tx -> tx.leases().tryLease(LEASE, node, lease));
-    return first.getAndSet(false) || ours;
+    return ours || Instant.now().isBefore(begun.plus(lease));
   }
 
   private void seal(PartnershipId partnership) {
