@@ -210,6 +210,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("field", "happened");
     all.put("page", "1");
     all.put("mine", "true");
+    all.put("capped", "true");
     all.put("whose", "mine");
     all.put("done", "recorded");
     all.put("basis", "act");

@@ -38,24 +38,23 @@ public class PersonRetentionController {
   @PathParam("partnership")
   String partnership = "";
 
-  @QueryParam("who")
-  @DefaultValue("")
-  String who = "";
-
   @GET
   public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return desk(security).show(done);
+      @QueryParam("who") @DefaultValue("") String who,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    return desk(who, security).show(done);
   }
 
   @POST
   @LooksFirst
   @AtMost(SentForm.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    return desk(security).send(new Submitted(sent));
+    Submitted said = new Submitted(sent);
+    return desk(said.text("who"), security).send(said);
   }
 
-  private RetentionDesk desk(SecurityContext security) {
+  private RetentionDesk desk(String who, SecurityContext security) {
     return new RetentionDesk(
         casework.retention(),
         pages,

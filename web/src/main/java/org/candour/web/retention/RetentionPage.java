@@ -13,6 +13,7 @@ import org.candour.web.shared.ReasonView;
  * How long one record is kept, with its hold and its erasure.
  *
  * @param kind what it is of, in a word
+ * @param who the person, whose id is no part of the address of a form; empty for other records
  * @param holdBy who put it on hold; empty where nobody has
  * @param goes what an erasure removes, in words
  * @param against why it cannot be erased today
@@ -21,6 +22,7 @@ import org.candour.web.shared.ReasonView;
 public record RetentionPage(
     RetentionListPage.Kept kept,
     String kind,
+    String who,
     String holdBy,
     String holdReason,
     String goes,
@@ -34,6 +36,7 @@ public record RetentionPage(
     return new RetentionPage(
         RetentionListPage.Kept.of(view.row(), caller),
         kind(view.row().of()),
+        view.row().of() instanceof RecordOf.Person it ? it.subject() : "",
         view.hold().map(RetentionView.Hold::by).orElse(""),
         view.hold().map(RetentionView.Hold::reason).orElse(""),
         counted(view.answers(), "personal answer")
