@@ -27,8 +27,8 @@ public class JpaStore implements Store {
   private final Optional<Duration> answer;
 
   /**
-   * @param renew gives up every connection there is, since they lead to a server that lets nothing
-   *     be written any more
+   * @param renew gives up every connection there is, since their server lets nothing be written any
+   *     more, or keeps no more of their statements
    */
   JpaStore(EntityManagerFactory factory, Runnable renew) {
     this(factory, renew, Optional.empty());
