@@ -71,6 +71,7 @@
 
     <!-- Tests -->
     <junit.version>5.14.4</junit.version>
+    <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <poi.version>5.5.1</poi.version>
     <verapdf.version>1.30.2</verapdf.version>
@@ -366,6 +367,12 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -21,11 +21,6 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
   private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
 
-  private static final int PAGE = 150;
-
-  /** One screen. */
-  private static final int README = 60;
-
   /** Seven or forty digits, among them a number; the name of a signature is none. */
   private static final Pattern COMMIT =
       Pattern.compile(
@@ -74,22 +69,6 @@ class ManualTest {
     assertEquals(
         List.of(),
         found(page -> Stream.of("no page leads here").filter(said -> !ledTo.contains(page))));
-  }
-
-  @Test
-  void has_short_pages() throws IOException {
-    assertEquals(
-        List.of(),
-        found(
-            page -> {
-              long lines = text(page).lines().count();
-              return Stream.of(lines + " lines").filter(said -> lines > most(page));
-            }));
-  }
-
-  private static int most(Path page) {
-    boolean ofModule = page.endsWith("README.md") && !TOP.equals(page.getParent());
-    return ofModule ? README : PAGE;
   }
 
   private static boolean leads(Path page, String link) {

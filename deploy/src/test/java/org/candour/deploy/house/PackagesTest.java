@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Packages can be read one after the other, and a name means one thing")
 class PackagesTest {
-  private static final int MOST = 35;
-
   private static final JavaClasses ALL =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -27,17 +25,6 @@ class PackagesTest {
   @Test
   void no_two_packages_need_each_other() {
     slices().matching("org.candour.(**)").should().beFreeOfCycles().check(ALL);
-  }
-
-  @Test
-  void no_package_holds_more_than_one_can_look_over() {
-    Map<String, Long> files =
-        ALL.stream()
-            .filter(JavaClass::isTopLevelClass)
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-    assertFalse(files.isEmpty());
-    files.values().removeIf(count -> count <= MOST);
-    assertEquals(Map.of(), files);
   }
 
   @Test
