@@ -5,8 +5,8 @@ info:
   description: |
     Safeguarding practice reviews for many partnerships, each by its own framework.
 
-    This is the description of 2026-12-25. A program that was written against it may say so with every
-    request, in the header `Candour-Description: 2026-12-25`. Codes that came later go only to programs
+    This is the description of 2026-12-26. A program that was written against it may say so with every
+    request, in the header `Candour-Description: 2026-12-26`. Codes that came later go only to programs
     that name a newer date. Others get the nearest code that they know.
 
     * The token says who asks; the address names the partnership; what the person may do there comes

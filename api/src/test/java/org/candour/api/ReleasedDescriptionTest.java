@@ -1,64 +1,86 @@
 package org.candour.api;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.LocalDate;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.json.Codes;
 import org.candour.api.json.LaterCodes;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs were written against it, so what it has stays, and it never changes itself. */
-@DisplayName("The description as released")
+@DisplayName("Each released description")
 class ReleasedDescriptionTest {
   /** What is said to people, not to programs. */
   private static final Set<String> WORDS = Set.of("description", "summary", "example", "examples");
 
-  private static final JsonNode DOCUMENT = Description.load("/released/openapi-2026-12-18.yaml");
-  private static final Set<String> RELEASED = parts(DOCUMENT);
   private static final Set<String> TODAY = parts(Description.read());
 
-  @Test
-  void has_no_path_method_parameter_field_or_code_that_is_missing_today() {
-    assertEquals(
-        Set.of(), RELEASED.stream().filter(part -> !TODAY.contains(part)).collect(inOrder()));
+  static Stream<LocalDate> releases() {
+    return Stream.of(LaterCodes.FIRST, LocalDate.of(2026, 12, 25));
   }
 
-  @Test
-  void has_no_form_that_asks_for_more_today() {
+  @ParameterizedTest
+  @MethodSource("releases")
+  void has_no_path_method_parameter_field_or_code_that_is_missing_today(LocalDate release) {
+    assertThat(parts(document(release)).stream().filter(part -> !TODAY.contains(part))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void has_no_form_that_asks_for_more_today(LocalDate release) {
+    JsonNode document = document(release);
     Set<String> forms = new TreeSet<>();
-    DOCUMENT.findValues("requestBody").forEach(body -> addSchemas(body, forms));
-    assertEquals(
-        Set.of(),
-        added("/required: ")
-            .filter(part -> forms.contains(part.split("/", 5)[3]))
-            .collect(inOrder()));
+    document.findValues("requestBody").forEach(body -> addSchemas(document, body, forms));
+    assertThat(added(release, "/required: ").filter(part -> forms.contains(part.split("/", 5)[3])))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void knows_every_code_of_today_but_those_declared_as_later(LocalDate release) {
+    Set<String> declared =
+        LaterCodes.TODAY.all().entrySet().stream()
+            .filter(code -> code.getValue().since().isAfter(release))
+            .map(code -> Codes.of(code.getKey()))
+            .collect(Collectors.toSet());
+    assertThat(addedCodes(release).filter(code -> !declared.contains(code))).isEmpty();
   }
 
   @Test
-  void knows_every_code_of_today_but_those_declared_as_later() {
-    assertEquals(
-        LaterCodes.TODAY.all().keySet().stream().map(Codes::of).collect(inOrder()),
-        added("/enum: ").map(part -> part.replaceFirst(".*/enum: ", "")).collect(inOrder()));
+  void lacks_every_code_that_is_declared_as_later() {
+    assertThat(releases().flatMap(ReleasedDescriptionTest::addedCodes))
+        .containsAll(LaterCodes.TODAY.all().keySet().stream().map(Codes::of).toList());
   }
 
-  /** What stands in this list today and did not, where there was such a list. */
-  private static Stream<String> added(String list) {
+  private static JsonNode document(LocalDate release) {
+    return Description.load("/released/openapi-" + release + ".yaml");
+  }
+
+  private static Stream<String> addedCodes(LocalDate release) {
+    return added(release, "/enum: ").map(part -> part.replaceFirst(".*/enum: ", ""));
+  }
+
+  /** The items added since a release to the lists of this name that the release already had. */
+  private static Stream<String> added(LocalDate release, String list) {
+    Set<String> released = parts(document(release));
     return TODAY.stream()
-        .filter(part -> !RELEASED.contains(part) && part.contains(list))
-        .filter(part -> RELEASED.contains(part.substring(0, part.indexOf(list))));
+        .filter(part -> !released.contains(part) && part.contains(list))
+        .filter(part -> released.contains(part.substring(0, part.indexOf(list))));
   }
 
-  private static void addSchemas(JsonNode in, Set<String> names) {
+  private static void addSchemas(JsonNode document, JsonNode in, Set<String> names) {
     for (String address : in.findValuesAsText("$ref")) {
       String name = address.substring(address.lastIndexOf('/') + 1);
       if (names.add(name)) {
-        addSchemas(DOCUMENT.at("/components/schemas").path(name), names);
+        addSchemas(document, document.at("/components/schemas").path(name), names);
       }
     }
   }
@@ -86,9 +108,5 @@ class ReleasedDescriptionTest {
                 }
               });
     }
-  }
-
-  private static Collector<String, ?, Set<String>> inOrder() {
-    return Collectors.toCollection(TreeSet::new);
   }
 }

@@ -24,6 +24,9 @@ public record LaterCodes(Map<Object, Later> all) {
 
   private static final LocalDate HOLDS = LocalDate.of(2026, 12, 25);
 
+  /** The newest description. */
+  public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
+
   /** The first description with dates of which only the year, or the month and year, is known. */
   static final LocalDate PARTLY_KNOWN = DECEMBER;
 
@@ -94,6 +97,7 @@ public record LaterCodes(Map<Object, Later> all) {
   public SortedSet<LocalDate> dates() {
     SortedSet<LocalDate> dates = new TreeSet<>();
     dates.add(FIRST);
+    dates.add(DECEMBER_26);
     all.values().forEach(later -> dates.add(later.since()));
     return dates;
   }

@@ -573,7 +573,7 @@ class ApiIT {
             .header(header));
     assertEquals(
         "Candour-Description: “Candour-Description” takes the date of a description of this"
-            + " interface: 2026-12-18, 2026-12-23, 2026-12-25.\n",
+            + " interface: 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
             .must(400)
             .reasons());
