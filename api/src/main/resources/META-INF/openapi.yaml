@@ -75,6 +75,11 @@ paths:
       description: |
         The caller is from then on the person whom the link was made for, and holds what was appointed for them. The link
         then works no more; for the caller the same again changes nothing.
+
+        If the invitation names an email address, the token must have the same `email` (in any case) with `email_verified`
+        true. Otherwise the caller has no access until the business unit confirms the account (`confirm-account`). The response
+        is then 202, or 422 with that reason if `Candour-Description` is missing or earlier than 2026-12-26. Repeat the request
+        to learn the decision: 200 once confirmed, 422 once declined.
       requestBody:
         required: true
         content:
@@ -87,6 +92,11 @@ paths:
       responses:
         "200":
           description: They have come in.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JoinedPartnership" }
+        "202":
+          description: The business unit has been asked to confirm the account. The caller has no access yet.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/JoinedPartnership" }
@@ -4391,10 +4401,11 @@ components:
         link: { type: string, maxLength: 200, description: As it was received. }
     JoinedPartnership:
       type: object
-      required: [partnership]
+      required: [partnership, awaitingConfirmation]
       additionalProperties: false
       properties:
         partnership: { type: string }
+        awaitingConfirmation: { type: boolean, description: True with status 202. }
     FirstLink:
       type: object
       required: [partnership, link, until]
@@ -6802,6 +6813,9 @@ components:
             - person-invited
             - invitation-accepted
             - invitation-withdrawn
+            - account-confirmation-requested
+            - account-confirmed
+            - account-declined
             - how-to-reach
             - appointed
             - appointment-ended
@@ -7205,6 +7219,8 @@ components:
         - $ref: "#/components/schemas/InvitePerson"
         - $ref: "#/components/schemas/InviteAgain"
         - $ref: "#/components/schemas/WithdrawInvitation"
+        - $ref: "#/components/schemas/ConfirmAccount"
+        - $ref: "#/components/schemas/DeclineAccount"
         - $ref: "#/components/schemas/SayHowToReach"
         - $ref: "#/components/schemas/Appoint"
         - $ref: "#/components/schemas/EndAppointment"
@@ -7217,6 +7233,8 @@ components:
           invite-person: "#/components/schemas/InvitePerson"
           invite-again: "#/components/schemas/InviteAgain"
           withdraw-invitation: "#/components/schemas/WithdrawInvitation"
+          confirm-account: "#/components/schemas/ConfirmAccount"
+          decline-account: "#/components/schemas/DeclineAccount"
           say-how-to-reach: "#/components/schemas/SayHowToReach"
           appoint: "#/components/schemas/Appoint"
           end-appointment: "#/components/schemas/EndAppointment"
@@ -7273,6 +7291,28 @@ components:
           properties:
             do: { type: string, enum: [withdraw-invitation] }
             person: { type: string, minLength: 1, maxLength: 80, description: As `listPeople` names them. }
+    ConfirmAccount:
+      description: |
+        The business unit confirms that a waiting account belongs to the invited person. The account has their roles
+        from then on. You cannot confirm your own account, or one with your email address.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, request]
+          properties:
+            do: { type: string, enum: [confirm-account] }
+            request: { type: integer, format: int64, minimum: 1, description: From `accountsToConfirm` in `listPeople`. }
+    DeclineAccount:
+      description: |
+        The business unit declines a waiting account. The link that it used stops working and a new one is emailed to the
+        invited address. If the service sends no email, hand over `link` from the response.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, request]
+          properties:
+            do: { type: string, enum: [decline-account] }
+            request: { type: integer, format: int64, minimum: 1, description: From `accountsToConfirm` in `listPeople`. }
     SayHowToReach:
       description: |
         How somebody is reached: everybody says it of themself, the business unit of all. What is left out is so
@@ -7399,11 +7439,24 @@ components:
     PersonInvitation:
       type: object
       description: "They were invited and have not come in, so they hold nothing. For whoever may add people."
-      required: [since, until]
+      required: [since, until, accountsToConfirm]
       additionalProperties: false
       properties:
         since: { type: string, format: date-time }
         until: { type: string, format: date-time, description: When their link ends. }
+        accountsToConfirm: { type: array, items: { $ref: "#/components/schemas/AccountToConfirm" }, description: Oldest first. }
+    AccountToConfirm:
+      type: object
+      description: An account that used the link and is not verified for the invited address. It has no access unless it is confirmed.
+      required: [request, account, addressVerified, requested]
+      additionalProperties: false
+      properties:
+        request: { type: integer, format: int64, description: Identifies it in `confirm-account` and `decline-account`. }
+        account: { type: string, description: The `sub` of its token. }
+        name: { type: string, description: "The name on the account, which its holder may have chosen. Absent if not provided, or erased." }
+        address: { type: string, description: "The account's email address. Absent if not provided, or erased." }
+        addressVerified: { type: boolean, description: Whether the identity provider had verified that address. }
+        requested: { type: string, format: date-time }
     Appointment:
       type: object
       required: [appointment, place, kind, agency, says, from, state]

@@ -2,6 +2,7 @@ package org.candour.edge;
 
 import java.net.URI;
 import java.util.Optional;
+import org.candour.casework.people.AccountProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,11 @@ public interface Broker {
    * @param attempts the cookies by name; the one of their departure is found by what is in the
    *     query
    */
-  Arrival arrive(@Nullable String query, java.util.Map<String, String> attempts) throws NotSignedIn;
+  Arrival arrive(@Nullable String query, java.util.Map<String, String> attempts)
+      throws NotSignedIn, ScopeRefusedException;
+
+  /** The name and email address in a ticket, which was validated when the user signed in. */
+  AccountProfile profile(String ticket);
 
   /** Where to send somebody to sign out there too; nothing where that cannot be done. */
   Optional<URI> farewell(String ticket);

@@ -1105,6 +1105,47 @@ public sealed interface Happening {
   record InvitationWithdrawn(PersonId person) implements Happening {}
 
   /**
+   * An account followed an invitation link without proving that it has the invited address. It has
+   * no access unless the business unit confirms it. Its name and address are answers, so that they
+   * can be erased; either is absent if the identity provider did not supply it.
+   *
+   * @param person the account
+   * @param verified whether the identity provider has verified the account's address
+   */
+  record AccountConfirmationRequested(
+      PersonId invited, PersonId person, boolean verified, Map<String, Value> answers)
+      implements Happening {
+    /** The answer that holds the name on the account. */
+    public static final String NAME = "account-name";
+
+    /** The answer that holds the account's email address. */
+    public static final String ADDRESS = "account-address";
+
+    public AccountConfirmationRequested {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Happening answering(Map<String, Value> other) {
+      return new AccountConfirmationRequested(invited, person, verified, other);
+    }
+  }
+
+  /**
+   * The business unit confirmed that an account belongs to the invited person.
+   *
+   * @param request the place of the {@link AccountConfirmationRequested} entry
+   */
+  record AccountConfirmed(long request) implements Happening {}
+
+  /**
+   * The business unit declined an account that followed an invitation link.
+   *
+   * @param request the place of the {@link AccountConfirmationRequested} entry
+   */
+  record AccountDeclined(long request) implements Happening {}
+
+  /**
    * How somebody is reached: their telephone, and who covers for them from when to when. All of it
    * are answers, so that they stand apart from the journal. What was said before counts no more.
    */

@@ -13,6 +13,7 @@ import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Who;
 import org.candour.casework.meetings.ComingRound;
+import org.candour.casework.people.AccountProfile;
 import org.candour.casework.people.ComingIn;
 import org.candour.casework.people.FirstPeople;
 import org.candour.casework.request.Clocks;
@@ -87,6 +88,17 @@ public class Joining {
     WITHDRAWN(
         "The partnership has withdrawn this invitation.",
         "If you think that is wrong, ask whoever sent it to you."),
+    /** The signed-in account has used it and is waiting for the business unit. */
+    WAITING(
+        "The business unit needs to confirm your account, because it is not verified for the email"
+            + " address that was invited. You have no access until they do.",
+        "They have been notified. Open this link again to check their decision. If it is urgent,"
+            + " ring the person who invited you."),
+    /** The business unit declined the signed-in account. */
+    DECLINED(
+        "The business unit did not confirm your account, so you do not have access.",
+        "If the invitation was meant for you, use the new link and sign in with the account for the"
+            + " invited email address, or contact the business unit."),
     /** It is not for whoever is signed in; reasons say why. */
     REFUSED("", ""),
     /** There is no such link, or another was made since. */
@@ -119,10 +131,16 @@ public class Joining {
    * @param partnership its name; empty unless the link is open
    * @param name of the person it was made for; empty unless the link is open
    * @param first whether they run the partnership first
+   * @param needsConfirmation whether the signed-in account would have to wait for the business unit
    * @param reasons why it cannot be used, with what to do
    */
   public record Invited(
-      Standing standing, String partnership, String name, boolean first, List<Reason> reasons) {
+      Standing standing,
+      String partnership,
+      String name,
+      boolean first,
+      boolean needsConfirmation,
+      List<Reason> reasons) {
     public Invited {
       reasons = List.copyOf(reasons);
     }
@@ -130,7 +148,7 @@ public class Joining {
     /** One that cannot be used. */
     public static Invited not(Standing why) {
       return new Invited(
-          why, "", "", false, why == Standing.OPEN ? List.of() : List.of(why.reason()));
+          why, "", "", false, false, why == Standing.OPEN ? List.of() : List.of(why.reason()));
     }
   }
 
@@ -150,21 +168,35 @@ public class Joining {
   }
 
   /** The same for whoever is signed in. A link that somebody else has used is refused to them. */
-  public Invited find(String partnership, String secret, PersonId person) {
-    Invited its = find(partnership, secret);
-    return its.standing() == Standing.USED ? join(partnership, secret, person) : its;
+  public Invited find(String partnership, String secret, PersonId person, AccountProfile profile) {
+    Invited link =
+        id(partnership)
+            .flatMap(
+                p -> Secret.of(secret).flatMap(said -> person(new Who(p, person), profile, said)))
+            .map(Joining::invited)
+            .orElseGet(() -> find(partnership, secret));
+    return link.standing() == Standing.USED ? join(partnership, secret, person, profile) : link;
   }
 
   /** Whom the business unit invited by this link; nobody by the link of a first person. */
   private Optional<ComingIn.Found> person(PartnershipId p, Secret secret) {
-    return store.untilDone(tx -> tx.openings().link(p, secret.hash())).isEmpty()
-        ? Optional.empty()
-        : casework.comingIn().find(p, secret);
+    return isPersonLink(p, secret) ? casework.comingIn().find(p, secret) : Optional.empty();
+  }
+
+  private Optional<ComingIn.Found> person(Who who, AccountProfile profile, Secret secret) {
+    return isPersonLink(who.partnership(), secret)
+        ? casework.comingIn().find(who, profile, secret)
+        : Optional.empty();
+  }
+
+  private boolean isPersonLink(PartnershipId p, Secret secret) {
+    return store.untilDone(tx -> tx.openings().link(p, secret.hash())).isPresent();
   }
 
   private static Invited invited(ComingIn.Found its) {
     return its.standing() == ComingIn.Standing.OPEN
-        ? new Invited(Standing.OPEN, its.partnership(), its.name(), false, List.of())
+        ? new Invited(
+            Standing.OPEN, its.partnership(), its.name(), false, its.needsConfirmation(), List.of())
         : Invited.not(Standing.valueOf(its.standing().name()));
   }
 
@@ -187,19 +219,24 @@ public class Joining {
             partnership.map(StoredPartnership::name).orElse(""),
             link.name(),
             true,
+            false,
             List.of())
         : Invited.not(Standing.ENDED);
   }
 
-  /** Lets somebody in by a link: from now on they are the person it was made for. */
-  public Invited join(String partnership, String secret, PersonId person) {
+  /**
+   * Accepts an invitation, or leaves the account {@link Standing#WAITING} if it is not verified for
+   * the invited address. The first person's link names no address, so any account can use it.
+   */
+  public Invited join(String partnership, String secret, PersonId person, AccountProfile profile) {
     if (operators.include(person)) {
       Invited link = find(partnership, secret); // only an open one “still works”
       return link.standing() == Standing.OPEN ? Invited.not(Standing.OPERATOR) : link;
     }
     Optional<Invited> one =
         id(partnership)
-            .flatMap(p -> Secret.of(secret).flatMap(said -> join(new Who(p, person), said)));
+            .flatMap(
+                p -> Secret.of(secret).flatMap(said -> join(new Who(p, person), profile, said)));
     if (one.isPresent()) {
       return one.get();
     }
@@ -219,21 +256,22 @@ public class Joining {
   }
 
   /** Nothing where the link is of no person whom the business unit invited. */
-  private Optional<Invited> join(Who who, Secret secret) {
-    return person(who.partnership(), secret)
+  private Optional<Invited> join(Who who, AccountProfile profile, Secret secret) {
+    return person(who, profile, secret)
         .map(
             found -> {
               if (found.account().equals(Optional.of(who.person()))) {
                 return Invited.not(Standing.IN);
               }
-              Outcome<ComingIn.Found> outcome = casework.comingIn().comeIn(who, secret);
+              Outcome<ComingIn.Found> outcome = casework.comingIn().comeIn(who, profile, secret);
+              if (outcome instanceof Outcome.Done<ComingIn.Found> done) {
+                return invited(done.now());
+              }
               boolean open = found.standing() == ComingIn.Standing.OPEN;
               if (open && outcome instanceof Outcome.Refused<?> refused) {
-                return new Invited(Standing.REFUSED, "", "", false, refused.reasons());
+                return new Invited(Standing.REFUSED, "", "", false, false, refused.reasons());
               }
-              return open && !(outcome instanceof Outcome.Done<?>)
-                  ? Invited.not(Standing.UNKNOWN)
-                  : invited(found);
+              return open ? Invited.not(Standing.UNKNOWN) : invited(found);
             });
   }
 

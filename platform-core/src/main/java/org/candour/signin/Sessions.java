@@ -104,6 +104,15 @@ public class Sessions {
         tx -> tx.sessions().find(secret.hash()).map(r -> SessionState.of(r, limits, now)));
   }
 
+  /** The ticket that the session began with; empty in the demo and after signing out. */
+  public Optional<String> ticket(Secret secret) {
+    return store
+        .untilSure(tx -> tx.sessions().find(secret.hash()))
+        .flatMap(SessionRow::ticket)
+        .flatMap(seal(secret)::open)
+        .map(Octets::utf8);
+  }
+
   /** Ends it, and gives the ticket with which it can be ended at the sign-in too. */
   public Optional<String> end(Secret secret) {
     Instant now = now();

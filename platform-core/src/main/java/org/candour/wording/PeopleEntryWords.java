@@ -17,6 +17,7 @@ import org.candour.framework.Framework;
 import org.candour.journal.ChangeKind;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
+import org.candour.journal.Happening.AccountConfirmationRequested;
 import org.candour.journal.Happening.Appointed;
 import org.candour.journal.Happening.AppointmentEnded;
 import org.candour.journal.Happening.AppointmentEnded.Because;
@@ -48,6 +49,8 @@ public record PeopleEntryWords(
       List.of(
           PersonNamed.NAME,
           PersonNamed.ADDRESS,
+          AccountConfirmationRequested.NAME,
+          AccountConfirmationRequested.ADDRESS,
           HowToReach.TELEPHONE,
           HowToReach.COVERED_BY,
           HowToReach.COVERED_FROM,
@@ -62,6 +65,10 @@ public record PeopleEntryWords(
           "Name",
           PersonNamed.ADDRESS,
           "Work email address",
+          AccountConfirmationRequested.NAME,
+          "Name on the account",
+          AccountConfirmationRequested.ADDRESS,
+          "Email address of the account",
           HowToReach.TELEPHONE,
           "Telephone",
           HowToReach.COVERED_BY,
@@ -98,7 +105,7 @@ public record PeopleEntryWords(
     if (what instanceof PersonNamed it) {
       return "Name recorded: " + name(it.person());
     }
-    Optional<String> invitation = invitation(what);
+    Optional<String> invitation = invitation(what).or(() -> accountRequests().title(what));
     if (invitation.isPresent()) {
       return invitation.get();
     }
@@ -154,6 +161,10 @@ public record PeopleEntryWords(
     return what instanceof HowToReach it
         ? Optional.of("How to reach " + name(it.person()))
         : Optional.empty();
+  }
+
+  private AccountRequestWords accountRequests() {
+    return new AccountRequestWords(roster, names);
   }
 
   private ClosureWords closures() {
@@ -235,6 +246,10 @@ public record PeopleEntryWords(
     }
     if (what instanceof ProgramTold it) {
       return it.told() ? told(it) : List.of("Nothing is sent to it from now on.");
+    }
+    Optional<List<String>> account = accountRequests().details(what);
+    if (account.isPresent()) {
+      return account.get();
     }
     Optional<List<String>> policy = PolicyEntryWords.says(what, this::name);
     if (policy.isPresent()) {

@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.candour.body.appointment.Covering;
 import org.candour.body.appointment.Holding;
@@ -23,9 +25,11 @@ import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.mail.OutgoingMail;
 import org.candour.casework.mail.WrittenMail;
+import org.candour.casework.people.AccountProfile;
 import org.candour.casework.people.ComingIn;
 import org.candour.casework.people.FirstPeople;
 import org.candour.casework.people.PeopleView;
+import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.record.Refused;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Policies;
@@ -33,7 +37,10 @@ import org.candour.casework.secret.Secret;
 import org.candour.casework.store.PersonRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Members;
+import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.PersonRecords;
+import org.candour.engine.retention.RetentionStanding;
 import org.candour.journal.Happening.AppointmentEnded;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
@@ -96,7 +103,30 @@ class InvitedPeopleTest {
     }
 
     Outcome<ComingIn.Found> comesIn(PersonId person, Secret link) {
-      return casework().comingIn().comeIn(new Who(db.here(), person), link);
+      return comesIn(person, verified("ben@example.org"), link);
+    }
+
+    Outcome<ComingIn.Found> comesIn(PersonId person, AccountProfile profile, Secret link) {
+      return casework().comingIn().comeIn(new Who(db.here(), person), profile, link);
+    }
+
+    /** Follows the link with another address, and returns the id of the resulting request. */
+    long requests(PersonId account, String address, Secret link) {
+      assertThat(done(comesIn(account, verified(address), link)).standing())
+          .isEqualTo(ComingIn.Standing.WAITING);
+      return view().roster().accountRequest(waiting(), account).orElseThrow().place();
+    }
+
+    ComingIn.Standing standing(PersonId account, Secret link) {
+      return casework()
+          .comingIn()
+          .find(new Who(db.here(), account), AccountProfile.UNKNOWN, link)
+          .orElseThrow()
+          .standing();
+    }
+
+    PeopleHistory history() {
+      return casework().record().ofPartnership(ann()).orElseThrow();
     }
 
     ComingIn.Standing standing(Secret link) {
@@ -129,6 +159,11 @@ class InvitedPeopleTest {
         Optional.empty(),
         what.equals(Members.LAY) ? Map.of(Members.INTEREST, new Value.YesNo(false)) : Map.of(),
         handOver);
+  }
+
+  private static AccountProfile verified(String address) {
+    return AccountProfile.fromClaims(
+        Map.of("name", "Benjamin Fields", "email", address, "email_verified", true));
   }
 
   private static Secret link(WrittenMail mail) {
@@ -251,6 +286,240 @@ class InvitedPeopleTest {
   }
 
   @Nested
+  @DisplayName("and signs in with an account that")
+  class WithAnAccount {
+    private static final String OTHER = "b.field@elsewhere.example";
+    private static final String STRANGER = "eve@elsewhere.example";
+    private static final String NOT_WAITING = "not waiting for confirmation";
+
+    @Test
+    void has_the_invited_address_in_other_capitals_gets_access_at_once(TestStore db) {
+      Place place = begun(db);
+      done(place.comesIn(BEN, verified("Ben@EXAMPLE.org"), place.invited(WORKS)));
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.view().roster().accountRequests()).isEmpty();
+    }
+
+    @Test
+    void has_a_different_unverified_or_missing_address_gets_no_access(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(WORKS);
+      List<AccountProfile> profiles =
+          List.of(
+              verified(OTHER),
+              AccountProfile.fromClaims(
+                  Map.of("email", "ben@example.org", "email_verified", false)),
+              AccountProfile.fromClaims(Map.of("email", "BEN@example.org")),
+              AccountProfile.UNKNOWN);
+      for (AccountProfile profile : profiles) {
+        PersonId account = new PersonId("account-" + profiles.indexOf(profile));
+        assertThat(done(place.comesIn(account, profile, link)).standing())
+            .isEqualTo(ComingIn.Standing.WAITING);
+        assertThat(place.caller(account)).isEmpty();
+        assertThat(place.casework().partnerships().of(account)).isEmpty();
+        assertThat(place.view().roster().knows(account)).isFalse();
+      }
+      assertThat(place.casework().people().accountsToConfirm(place.ann())).isEqualTo(4);
+    }
+
+    @Test
+    void is_confirmed_gets_the_role_even_after_the_link_has_expired(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(Members.LAY);
+      long request = place.requests(BEN, OTHER, link);
+      assertThat(place.requests(BEN, OTHER, link)).as("asking twice").isEqualTo(request);
+      Place later = place.after(Duration.ofDays(9));
+      assertThat(later.standing(BEN, link)).isEqualTo(ComingIn.Standing.WAITING);
+      assertThat(refused(later.comesIn(EVE, verified(STRANGER), link))).contains("has ended");
+
+      done(later.does(new Command.ConfirmAccount(request)));
+
+      assertThat(later.caller(BEN).orElseThrow().capacities()).containsExactly("Lay member");
+      PeopleHistory history = later.history();
+      assertThat(history.chainHolds()).isTrue();
+      assertThat(history.entries())
+          .filteredOn(entry -> entry.place() >= request)
+          .extracting(entry -> entry.stamp().by().person() + ": " + history.words().title(entry))
+          .containsExactly(
+              BEN + ": Account confirmation requested for Ben Field",
+              "ann: Account confirmed for Ben Field",
+              "ann: Ben Field came in by their invitation");
+      assertThat(later.after(Duration.ofHours(1)).mails())
+          .extracting(WrittenMail::address)
+          .containsExactly("ben@example.org");
+    }
+
+    @Test
+    void is_waiting_is_reported_to_the_business_unit_without_personal_text(TestStore db) {
+      Place place = begun(db);
+      done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      Secret link = place.invited(WORKS);
+      place.requests(BEN, OTHER, link);
+      place.requests(EVE, STRANGER, link);
+
+      List<WrittenMail> mails = place.after(Duration.ofHours(1)).mails();
+
+      assertThat(mails).extracting(WrittenMail::address).containsExactly("ann@example.org");
+      assertThat(mails.get(0).subject()).endsWith("Confirm or decline an account");
+      assertThat(mails.get(0).parts().toString()).doesNotContain("Ben", "Field", "@");
+    }
+
+    @Test
+    void belongs_to_a_stranger_cannot_lock_out_the_invited_person(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(WORKS);
+      long stranger = place.requests(EVE, STRANGER, link);
+
+      done(place.comesIn(BEN, link));
+
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.view().roster().pendingAccounts()).isEmpty();
+      assertThat(refused(place.does(new Command.ConfirmAccount(stranger)))).contains(NOT_WAITING);
+      assertThat(place.caller(EVE)).isEmpty();
+    }
+
+    @Test
+    void is_declined_loses_the_link_and_the_invited_address_gets_a_new_one(TestStore db) {
+      Place place = begun(db);
+      Secret forwarded = place.invited(WORKS);
+      long stranger = place.requests(EVE, STRANGER, forwarded);
+
+      done(place.does(new Command.DeclineAccount(stranger, false)));
+
+      assertThat(place.standing(EVE, forwarded)).isEqualTo(ComingIn.Standing.DECLINED);
+      refused(place.comesIn(EVE, verified(STRANGER), forwarded));
+      refused(place.comesIn(new PersonId("another"), verified(STRANGER), forwarded));
+      assertThat(refused(place.does(new Command.ConfirmAccount(stranger)))).contains(NOT_WAITING);
+      WrittenMail mail = place.mails().get(0);
+      assertThat(mail.address()).isEqualTo("ben@example.org");
+      done(place.comesIn(BEN, link(mail)));
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.caller(EVE)).isEmpty();
+    }
+
+    @Test
+    void waits_beside_a_stranger_can_be_confirmed_after_the_stranger_is_declined(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(WORKS);
+      long invitee = place.requests(BEN, OTHER, link);
+      done(place.does(new Command.DeclineAccount(place.requests(EVE, STRANGER, link), false)));
+
+      done(place.does(new Command.ConfirmAccount(invitee)));
+
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.caller(EVE)).isEmpty();
+    }
+
+    @Test
+    void is_confirmed_at_the_same_time_as_another_shares_the_role_with_nobody(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(WORKS);
+      List<CompletableFuture<Outcome<PeopleView>>> decisions =
+          List.of(place.requests(BEN, OTHER, link), place.requests(EVE, STRANGER, link)).stream()
+              .map(
+                  request ->
+                      CompletableFuture.supplyAsync(
+                          () -> place.does(new Command.ConfirmAccount(request))))
+              .toList();
+
+      assertThat(decisions.stream().map(CompletableFuture::join))
+          .filteredOn(Outcome.Done.class::isInstance)
+          .hasSize(1);
+      assertThat(List.of(BEN, EVE))
+          .filteredOn(account -> place.caller(account).isPresent())
+          .hasSize(1);
+    }
+
+    @Test
+    void is_verified_for_the_address_later_need_not_wait_any_longer(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(WORKS);
+      done(place.comesIn(BEN, AccountProfile.UNKNOWN, link));
+      done(place.comesIn(BEN, link));
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.view().roster().pendingAccounts()).isEmpty();
+    }
+
+    @Test
+    void waits_on_a_withdrawn_invitation_cannot_be_confirmed(TestStore db) {
+      Place place = begun(db);
+      Secret link = place.invited(WORKS);
+      long request = place.requests(BEN, OTHER, link);
+      done(place.does(new Command.WithdrawInvitation(place.waiting())));
+      assertThat(refused(place.does(new Command.ConfirmAccount(request)))).contains(NOT_WAITING);
+      assertThat(refused(place.does(new Command.DeclineAccount(1, false)))).contains(NOT_WAITING);
+      assertThat(place.standing(BEN, link)).isEqualTo(ComingIn.Standing.WITHDRAWN);
+    }
+
+    @Test
+    void is_the_confirming_users_own_cannot_be_confirmed(TestStore db) {
+      Place place = begun(db);
+      done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      Secret link = place.invited(WORKS);
+      long annsSecond = place.requests(new PersonId("ann-2"), "ANN@example.org", link);
+      Command.ConfirmAccount eves = new Command.ConfirmAccount(place.requests(EVE, STRANGER, link));
+      Who eve = new Who(db.here(), EVE);
+      assertThat(refused(place.does(new Command.ConfirmAccount(annsSecond))))
+          .contains("your own account");
+      assertThat(place.casework().people().on(eve, eves, Terms.now()))
+          .isInstanceOf(Outcome.NotFound.class);
+
+      appointEve(place, new HoldsPost("manager"));
+
+      assertThat(refused(place.casework().people().on(eve, eves, Terms.now())))
+          .contains("your own account");
+      assertThat(refused(place.does(eves))).contains("already has a role");
+    }
+
+    @Test
+    void is_waiting_is_decided_by_the_business_unit_only(TestStore db) {
+      Place place = begun(db);
+      long request = place.requests(BEN, OTHER, place.invited(WORKS));
+      appointEve(place, WORKS);
+      Who eve = new Who(db.here(), EVE);
+      for (Command.OnPeople decision :
+          List.of(new Command.ConfirmAccount(request), new Command.DeclineAccount(request, true))) {
+        assertThat(refused(place.casework().people().on(eve, decision, Terms.now())))
+            .contains("Only the business unit");
+      }
+      assertThat(place.casework().people().accountsToConfirm(eve)).isZero();
+      assertThat(place.caller(BEN)).isEmpty();
+    }
+
+    @Test
+    void has_its_name_and_address_stored_where_erasure_and_retention_reach_them(TestStore db) {
+      Place place = begun(db);
+      long request = place.requests(EVE, STRANGER, place.invited(WORKS));
+      PeopleHistory history = place.history();
+      assertThat(history.stored())
+          .extracting(entry -> entry.content().utf8())
+          .noneMatch(json -> json.contains("elsewhere") || json.contains("Benjamin"));
+      List<Command.Erase.Answer> stored =
+          PersonRecords.in(history.entries()).entries().get(place.waiting()).stream()
+              .filter(entry -> entry.place() == request)
+              .flatMap(entry -> RetentionStanding.personal(entry).stream())
+              .map(value -> new Command.Erase.Answer(value.place(), value.field()))
+              .toList();
+      assertThat(stored).hasSize(2);
+
+      Command.Erase erase = new Command.Erase(stored, "She asked for it.");
+      done(
+          place.casework().people().on(place.ann(), erase, Terms.now().having(place.view().tag())));
+
+      AccountRequest erased = place.view().roster().accountRequest(request).orElseThrow();
+      assertThat(erased.name()).isEmpty();
+      assertThat(erased.address()).isEmpty();
+      assertThat(place.history().chainHolds()).isTrue();
+    }
+
+    private void appointEve(Place place, Holding role) {
+      done(place.does(new Command.NamePerson(EVE, "Eve Frost", Optional.empty())));
+      done(
+          place.does(new Command.Appoint(EVE, "council", role, TODAY, Optional.empty(), Map.of())));
+    }
+  }
+
+  @Nested
   @DisplayName("by an address that")
   class ByAnAddress {
     @Test
@@ -314,7 +583,7 @@ class InvitedPeopleTest {
     assertEquals(Optional.empty(), place.caller(BEN));
     Place later = place.after(Duration.ofDays(9));
     done(later.does(invite("ben.field@example.org", WORKS, false)));
-    done(later.comesIn(BEN, link(later.mails().get(0))));
+    done(later.comesIn(BEN, verified("ben.field@example.org"), link(later.mails().get(0))));
     assertTrue(later.caller(BEN).isPresent());
     assertEquals(Optional.of("ben.field@example.org"), later.view().roster().address(BEN));
   }

@@ -77,6 +77,15 @@ public record LaterCodes(Map<Object, Later> all) {
               Map.entry(Happening.PersonInvited.class, later(Happening.PersonNamed.class)),
               Map.entry(Happening.InvitationAccepted.class, later(Happening.PersonNamed.class)),
               Map.entry(Happening.InvitationWithdrawn.class, later(Happening.PersonNamed.class)),
+              Map.entry(
+                  Happening.AccountConfirmationRequested.class,
+                  new Later(DECEMBER_26, Happening.PersonNamed.class)),
+              Map.entry(
+                  Happening.AccountConfirmed.class,
+                  new Later(DECEMBER_26, Happening.PersonNamed.class)),
+              Map.entry(
+                  Happening.AccountDeclined.class,
+                  new Later(DECEMBER_26, Happening.PersonNamed.class)),
               Map.entry(Happening.HowToReach.class, later(Happening.PersonNamed.class)),
               Map.entry(Happening.DaysClosed.class, later(Happening.DutyDone.class)),
               Map.entry(Happening.DaysOpened.class, later(Happening.Corrected.class)),

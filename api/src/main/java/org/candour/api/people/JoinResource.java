@@ -6,12 +6,16 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import org.candour.api.edge.ApiCallers;
 import org.candour.api.edge.Settled;
 import org.candour.api.json.Form;
 import org.candour.api.json.JsonBody;
+import org.candour.api.json.LaterCodes;
 import org.candour.casework.command.Outcome;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
@@ -24,25 +28,38 @@ import org.candour.operating.Joining.Standing;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class JoinResource {
+
   @Inject ApiCallers callers;
   @Inject Joining joining;
 
-  /** The link is sent as it was received. */
+  /**
+   * The link is sent as it was received. An account that has to wait gets 202, or 422 if the client
+   * predates that status and would take any success to mean that it has access.
+   */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Paced(Pace.SIGN_IN)
-  public Response join(Form form) {
+  public Response join(Form form, @Context HttpHeaders headers) {
     String[] parts = form.text("link").split("/", -1);
     form.done();
     String partnership = parts.length < 2 ? "" : parts[parts.length - 2];
-    Invited invited = joining.join(partnership, parts[parts.length - 1], callers.person());
+    Invited invited =
+        joining.join(partnership, parts[parts.length - 1], callers.person(), callers.profile());
+    if (invited.standing() == Standing.WAITING && knowsWaiting(headers)) {
+      return Response.accepted(new Joined(partnership, true)).build();
+    }
     boolean in = invited.standing() == Standing.OPEN || invited.standing() == Standing.IN;
     return Settled.plainly(
         in ? new Outcome.Done<>(partnership) : new Outcome.Refused<>(invited.reasons()),
         Response.Status.OK,
-        Joined::new);
+        id -> new Joined(id, false));
   }
 
-  /** Where the caller has come in. */
-  public record Joined(String partnership) implements JsonBody {}
+  private static boolean knowsWaiting(HttpHeaders headers) {
+    String date = headers.getHeaderString(LaterCodes.HEADER);
+    return date != null && !LocalDate.parse(date).isBefore(LaterCodes.DECEMBER_26);
+  }
+
+  /** The partnership that the caller has joined, or is waiting to join. */
+  public record Joined(String partnership, boolean awaitingConfirmation) implements JsonBody {}
 }

@@ -17,8 +17,10 @@ import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Lists;
 import org.candour.casework.secret.MadeLink;
 import org.candour.edge.PublicAddress;
+import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Held;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
 import org.candour.engine.people.Unheld;
 import org.candour.engine.people.Vacancy;
 import org.candour.journal.Happening.AppointmentEnded;
@@ -110,10 +112,41 @@ public record PeopleBody(
    *
    * @param since when they were, the last time
    * @param until when their link ends
+   * @param accountsToConfirm accounts that used the link and are waiting for the business unit
    */
-  public record Invitation(Instant since, Instant until) {
-    static Invitation of(InvitedPerson its) {
-      return new Invitation(its.since(), its.until());
+  public record Invitation(Instant since, Instant until, List<AccountToConfirm> accountsToConfirm) {
+    static Invitation of(InvitedPerson invitee, Roster roster) {
+      return new Invitation(
+          invitee.since(),
+          invitee.until(),
+          roster.pendingAccounts().stream()
+              .filter(request -> request.invited().equals(invitee.person()))
+              .map(AccountToConfirm::of)
+              .toList());
+    }
+  }
+
+  /**
+   * An account that used an invitation link and is not verified for the invited address.
+   *
+   * @param request identifies it in {@code confirm-account} and {@code decline-account}
+   * @param account the token's {@code sub}
+   */
+  public record AccountToConfirm(
+      long request,
+      String account,
+      Optional<String> name,
+      Optional<String> address,
+      boolean addressVerified,
+      Instant requested) {
+    static AccountToConfirm of(AccountRequest request) {
+      return new AccountToConfirm(
+          request.place(),
+          request.account().value(),
+          request.name(),
+          request.address(),
+          request.verified(),
+          request.requested());
     }
   }
 
@@ -189,7 +222,7 @@ public record PeopleBody(
               view.roster()
                   .invitation(person)
                   .filter(its -> view.manages() && its.waits())
-                  .map(Invitation::of),
+                  .map(invitee -> Invitation.of(invitee, view.roster())),
               view.roster().held().stream()
                   .filter(h -> !h.withdrawn() && h.appointment().person().equals(person))
                   .map(h -> appointment(view, h))

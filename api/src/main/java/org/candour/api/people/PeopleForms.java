@@ -28,20 +28,30 @@ public final class PeopleForms {
 
   private static final Map<String, Reading> FORMS =
       new TreeMap<>(
-          Map.of(
-              "name-person", (form, framework, handsOver) -> name(form),
-              "invite-person", PeopleForms::invite,
-              "invite-again",
+          Map.<String, Reading>ofEntries(
+              Map.entry("name-person", (form, framework, handsOver) -> name(form)),
+              Map.entry("invite-person", PeopleForms::invite),
+              Map.entry(
+                  "invite-again",
                   (form, framework, handsOver) ->
-                      new Command.InviteAgain(form.person("person"), handsOver),
-              "withdraw-invitation",
+                      new Command.InviteAgain(form.person("person"), handsOver)),
+              Map.entry(
+                  "withdraw-invitation",
                   (form, framework, handsOver) ->
-                      new Command.WithdrawInvitation(form.person("person")),
-              "say-how-to-reach", (form, framework, handsOver) -> reach(form),
-              "appoint", (form, framework, handsOver) -> appoint(form, framework),
-              "end-appointment", (form, framework, handsOver) -> end(form),
-              "withdraw-appointment", (form, framework, handsOver) -> withdraw(form),
-              "erase", (form, framework, handsOver) -> Erasures.read(form)));
+                      new Command.WithdrawInvitation(form.person("person"))),
+              Map.entry(
+                  "confirm-account",
+                  (form, framework, handsOver) ->
+                      new Command.ConfirmAccount(form.place("request"))),
+              Map.entry(
+                  "decline-account",
+                  (form, framework, handsOver) ->
+                      new Command.DeclineAccount(form.place("request"), handsOver)),
+              Map.entry("say-how-to-reach", (form, framework, handsOver) -> reach(form)),
+              Map.entry("appoint", (form, framework, handsOver) -> appoint(form, framework)),
+              Map.entry("end-appointment", (form, framework, handsOver) -> end(form)),
+              Map.entry("withdraw-appointment", (form, framework, handsOver) -> withdraw(form)),
+              Map.entry("erase", (form, framework, handsOver) -> Erasures.read(form))));
 
   /** How one of them is read. */
   @FunctionalInterface

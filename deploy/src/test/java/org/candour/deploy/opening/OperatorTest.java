@@ -24,6 +24,7 @@ import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.meetings.ComingRound;
+import org.candour.casework.people.AccountProfile;
 import org.candour.casework.people.FirstPeople;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Policies;
@@ -105,7 +106,9 @@ class OperatorTest {
   }
 
   private static Standing join(MadeLink link, PersonId person, Instant at) {
-    return joining(at).join(link.partnership().value(), link.secret().words(), person).standing();
+    return joining(at)
+        .join(link.partnership().value(), link.secret().words(), person, AccountProfile.UNKNOWN)
+        .standing();
   }
 
   @Test

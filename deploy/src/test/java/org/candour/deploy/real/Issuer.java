@@ -1,13 +1,19 @@
 package org.candour.deploy.real;
 
+import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -17,12 +23,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * that mean nothing here.
  */
 final class Issuer implements AutoCloseable {
+  /** The OIDC client id of the service's pages. */
+  static final String PAGES_CLIENT = "candour-pages";
+
   /** How long the set of keys may be kept before it is asked for again. */
   static final int KEPT_SECONDS = 1;
 
   private static final String KEY_ID = "key-of-november";
 
   private final Map<String, SigningKey> published = new ConcurrentSkipListMap<>();
+  private final Map<String, String> idTokensByCode = new ConcurrentHashMap<>();
   private final AtomicBoolean silent = new AtomicBoolean();
   private final SigningKey key;
   private final HttpServer server;
@@ -32,6 +42,8 @@ final class Issuer implements AutoCloseable {
     this.server = server;
     publish(key);
     server.createContext("/keys", this::answer);
+    server.createContext("/.well-known/openid-configuration", this::discovery);
+    server.createContext("/token", this::redeem);
     server.start();
   }
 
@@ -48,6 +60,58 @@ final class Issuer implements AutoCloseable {
     exchange.sendResponseHeaders(silent.get() ? 503 : 200, keys.length);
     exchange.getResponseBody().write(keys);
     exchange.close();
+  }
+
+  private void discovery(HttpExchange exchange) throws IOException {
+    sendJson(
+        exchange,
+        """
+        {"issuer": "%1$s", "authorization_endpoint": "%1$s/authorize", "token_endpoint": "%1$s/token",
+         "jwks_uri": "%1$s/keys", "response_types_supported": ["code"],
+         "subject_types_supported": ["public"], "id_token_signing_alg_values_supported": ["RS256"]}
+        """
+            .formatted(name()));
+  }
+
+  private void redeem(HttpExchange exchange) throws IOException {
+    String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    String idToken = idTokensByCode.remove(URLUtils.parseParameters(form).get("code").get(0));
+    sendJson(
+        exchange,
+        "{\"token_type\": \"Bearer\", \"access_token\": \"unused\", \"id_token\": \""
+            + idToken
+            + "\"}");
+  }
+
+  private static void sendJson(HttpExchange exchange, String json) throws IOException {
+    byte[] body = json.getBytes(StandardCharsets.UTF_8);
+    exchange.getResponseHeaders().set("Content-Type", "application/json");
+    exchange.sendResponseHeaders(200, body.length);
+    exchange.getResponseBody().write(body);
+    exchange.close();
+  }
+
+  /**
+   * Signs an account in for an authorization request, and returns the query of the redirect back.
+   *
+   * @param allowsEmailScope false for a client that has not been set up for the scope
+   */
+  String authorize(URI request, Draft account, boolean allowsEmailScope)
+      throws GeneralSecurityException {
+    Map<String, List<String>> parameters = URLUtils.parseParameters(request.getRawQuery());
+    String state = "state=" + parameters.get("state").get(0);
+    boolean asksForEmail = parameters.get("scope").get(0).contains("email");
+    if (asksForEmail && !allowsEmailScope) {
+      return state + "&error=invalid_scope";
+    }
+    Draft idToken =
+        (asksForEmail ? account : draft(account.claims().path("sub").asText()))
+            .saying("aud", PAGES_CLIENT)
+            .saying("nonce", parameters.get("nonce").get(0))
+            .saying("auth_time", Instant.now().getEpochSecond());
+    String code = UUID.randomUUID().toString();
+    idTokensByCode.put(code, idToken.signedBy(key));
+    return state + "&code=" + code;
   }
 
   /** The set of keys as it is published. */

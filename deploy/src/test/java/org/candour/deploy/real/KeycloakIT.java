@@ -1,5 +1,6 @@
 package org.candour.deploy.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 import org.candour.deploy.api.Client;
 import org.candour.deploy.api.Schemas;
 import org.candour.deploy.browser.Barriers;
+import org.candour.deploy.browser.Visitor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -133,6 +135,33 @@ class KeycloakIT {
       page.waitForURL("**" + HOME + "/work");
       screenshot(page, "session");
       Barriers.assertNone(page);
+    }
+
+    /** The invitation is not accepted, because other tests need Eve to have no role. */
+    @Test
+    void delivers_the_verified_address_that_an_invitation_is_compared_with() throws Exception {
+      Page manager = page();
+      signIn(manager, "ann");
+      manager.waitForURL("**" + HOME + "/work");
+      manager.navigate(HOME + "/people/invite");
+      Visitor form = new Visitor(manager, BrokeredService.PARTNERSHIP);
+      form.answer("address", "Eve@example.org");
+      form.answer("name", "Eve Frost");
+      form.answer("what", "Detective Inspector, Thames Valley Police");
+      press(manager, "Continue");
+      press(manager, "Invite them");
+      String link = manager.locator("#link").innerText();
+      manager.navigate(link);
+      assertThat(main(manager)).contains("not verified for the email address");
+
+      Page invitee = page();
+      signIn(invitee, "eve");
+      invitee.waitForURL(service.address().toString());
+      invitee.navigate(link);
+      assertThat(main(invitee)).contains("I am Eve Frost").doesNotContain("not verified");
+
+      manager.navigate(HOME + "/people");
+      press(manager, "Withdraw the invitation of Eve Frost");
     }
 
     @Test

@@ -54,6 +54,8 @@ final class RealService implements AutoCloseable {
   Map<String, String> settings() {
     Map<String, String> all = new HashMap<>(database.settings());
     all.putAll(issuer.settings());
+    all.put("CANDOUR_SIGN_IN_CLIENT", Issuer.PAGES_CLIENT);
+    all.put("CANDOUR_SIGN_IN_SECRET", "an invented client secret");
     all.put("CANDOUR_ADDRESS_PUBLIC", "https://candour.example.org");
     all.put("CANDOUR_PARTNERSHIPS", PARTNERSHIP + "," + NEIGHBOUR);
     all.put(
@@ -76,6 +78,10 @@ final class RealService implements AutoCloseable {
 
   URI api() {
     return running.address().resolve("/api");
+  }
+
+  String log() {
+    return running.log();
   }
 
   String operatorsToken() throws GeneralSecurityException {

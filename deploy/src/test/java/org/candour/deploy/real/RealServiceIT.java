@@ -196,7 +196,9 @@ class RealServiceIT {
     assertFalse(answer.statusCode() == 200 && !answer.body().isBlank(), answer.body());
     assertEquals(
         Set.of(RealService.OPERATOR, RealService.LEAVER, RealService.NEIGHBOURS_OPERATOR),
-        Set.copyOf(service.database().ask("select person from person")));
+        // InvitedAddressIT shares the service, and its people have ids that start with "invited".
+        Set.copyOf(
+            service.database().ask("select person from person where person not like 'invited%'")));
   }
 
   // --- starting ---

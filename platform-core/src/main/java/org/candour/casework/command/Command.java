@@ -506,6 +506,15 @@ public sealed interface Command {
   record ComeIn(PersonId invited) implements Command {}
 
   /**
+   * Confirm that a waiting account belongs to the invited person. It names one request, so an
+   * account that follows the same link a moment later cannot be confirmed in its place.
+   */
+  record ConfirmAccount(long request) implements OnPeople {}
+
+  /** Decline a waiting account, and replace the link that it used with a new one. */
+  record DeclineAccount(long request, boolean handOver) implements OnPeople {}
+
+  /**
    * Say how somebody is reached. What is left out is so no more. Everybody says it of themself, the
    * business unit of all.
    */

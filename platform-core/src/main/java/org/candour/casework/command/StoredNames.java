@@ -126,6 +126,12 @@ public final class StoredNames {
     name(Happening.PersonInvited.class, "person-invited", "person");
     name(Happening.InvitationAccepted.class, "invitation-accepted", "invited person");
     name(Happening.InvitationWithdrawn.class, "invitation-withdrawn", "person");
+    name(
+        Happening.AccountConfirmationRequested.class,
+        "account-confirmation-requested",
+        "invited person verified answers");
+    name(Happening.AccountConfirmed.class, "account-confirmed", "request");
+    name(Happening.AccountDeclined.class, "account-declined", "request");
     name(Happening.HowToReach.class, "how-to-reach", "person answers");
     name(
         Happening.Appointed.class,
@@ -269,6 +275,8 @@ public final class StoredNames {
     name(Command.InviteAgain.class, "InviteAgain", "person handOver");
     name(Command.WithdrawInvitation.class, "WithdrawInvitation", "person");
     name(Command.ComeIn.class, "ComeIn", "invited");
+    name(Command.ConfirmAccount.class, "ConfirmAccount", "request");
+    name(Command.DeclineAccount.class, "DeclineAccount", "request handOver");
     name(Command.SayHowToReach.class, "SayHowToReach", "person telephone cover");
     name(Covering.class, "by from until");
     name(Command.ChooseMail.class, "ChooseMail", "daily");

@@ -38,6 +38,9 @@ record MailLines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now
     if (MinutesToTell.isMinutes(row.about())) {
       return new MinutesToTell(new Telling(p, tx, data, now)).line(row);
     }
+    if (AccountRequestNotifier.handles(row.about())) {
+      return new AccountRequestNotifier(new Telling(p, tx, data, now)).line(row);
+    }
     if (MailKind.of(row.kind()) == MailKind.POLICY) {
       return new PolicyToTell(new Telling(p, tx, data, now)).line(row.about());
     }

@@ -120,8 +120,8 @@ record MailWriter(Telling telling) {
             List.of(
                 new Line(
                     "Come in",
-                    "Sign in there with the account that you use at work. The link works once,"
-                        + " until "
+                    "Sign in there with your work account for this email address. The link works"
+                        + " once, until "
                         + Civil.words(Civil.dayOf(its.until()))
                         + ".",
                     List.of()))));

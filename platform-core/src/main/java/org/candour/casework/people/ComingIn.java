@@ -7,6 +7,8 @@ import org.candour.body.Actor;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Who;
+import org.candour.casework.mail.AccountRequestNotifier;
+import org.candour.casework.mail.Telling;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.Undone;
@@ -14,10 +16,13 @@ import org.candour.casework.secret.Secret;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.opening.PersonLinkRow;
 import org.candour.engine.Engine;
+import org.candour.engine.people.AccountRequest;
+import org.candour.engine.people.AccountRequest.Status;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
 import org.candour.engine.ruling.Proposal;
 import org.candour.journal.Basis;
+import org.candour.journal.Happening;
 import org.candour.journal.Happening.InvitationAccepted;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
@@ -27,7 +32,8 @@ import org.candour.time.Civil;
 
 /**
  * How somebody comes in who was invited: by the link, and as whoever they are signed in as. From
- * then on they hold what was appointed for them.
+ * then on they hold what was appointed for them. An account that is not verified for the invited
+ * address only records a request, which the business unit confirms or declines.
  */
 public record ComingIn(CommandRunner runner) {
   /** In what capacity somebody comes in. */
@@ -44,7 +50,11 @@ public record ComingIn(CommandRunner runner) {
     /** They were sent another since. */
     REPLACED,
     /** They are not invited any more. */
-    WITHDRAWN
+    WITHDRAWN,
+    /** The signed-in account has used it and is waiting for the business unit. */
+    WAITING,
+    /** The business unit declined the signed-in account. */
+    DECLINED
   }
 
   /**
@@ -53,13 +63,15 @@ public record ComingIn(CommandRunner runner) {
    * @param partnership what it is called
    * @param name of the person
    * @param account who came in by it
+   * @param needsConfirmation whether the signed-in account would have to wait for the business unit
    */
   public record Found(
       PersonId invited,
       Standing standing,
       String partnership,
       String name,
-      Optional<PersonId> account) {}
+      Optional<PersonId> account,
+      boolean needsConfirmation) {}
 
   /** Empty where there is no such link, or the partnership is closed. */
   public Optional<Found> find(PartnershipId p, Secret secret) {
@@ -67,16 +79,33 @@ public record ComingIn(CommandRunner runner) {
         p, (data, tx, now) -> found(secret, new PartnershipJournal(p, tx, data, now)));
   }
 
-  private static Optional<Found> found(Secret secret, PartnershipJournal own) {
-    return own.tx()
-        .openings()
-        .link(own.p(), secret.hash())
-        .filter(link -> !own.data().closed())
-        .map(link -> found(link, own));
+  /** The same for a signed-in account, which may be waiting or have been declined. */
+  public Optional<Found> find(Who who, AccountProfile profile, Secret secret) {
+    PartnershipId p = who.partnership();
+    return runner.found(
+        p,
+        (data, tx, now) -> found(secret, new PartnershipJournal(p, tx, data, now), who, profile));
   }
 
-  private static Found found(PersonLinkRow link, PartnershipJournal own) {
-    Roster roster = Engine.roster(own.journal().entries(), Instant.MAX);
+  private static Optional<Found> found(Secret secret, PartnershipJournal own) {
+    return link(secret, own).map(link -> found(link, own, own.roster()));
+  }
+
+  private static Optional<Found> found(
+      Secret secret, PartnershipJournal own, Who who, AccountProfile profile) {
+    return link(secret, own)
+        .map(
+            link -> {
+              Roster roster = own.roster();
+              return forAccount(found(link, own, roster), roster, who.person(), profile);
+            });
+  }
+
+  private static Optional<PersonLinkRow> link(Secret secret, PartnershipJournal own) {
+    return own.tx().openings().link(own.p(), secret.hash()).filter(link -> !own.data().closed());
+  }
+
+  private static Found found(PersonLinkRow link, PartnershipJournal own, Roster roster) {
     InvitedPerson its = roster.invitation(link.person()).orElseThrow();
     return new Found(
         its.person(),
@@ -85,7 +114,29 @@ public record ComingIn(CommandRunner runner) {
         Optional.ofNullable(roster.names().get(its.person()))
             .map(PartnershipJournal::shown)
             .orElse(""),
-        its.account());
+        its.account(),
+        false);
+  }
+
+  /**
+   * A waiting account whose address has since been verified need not wait any longer, and a
+   * declined account may try again with a newer link.
+   */
+  private static Found forAccount(
+      Found link, Roster roster, PersonId account, AccountProfile profile) {
+    boolean matches = profile.matches(roster.address(link.invited()));
+    boolean open = link.standing() == Standing.OPEN;
+    boolean accepted = link.account().equals(Optional.of(account));
+    Optional<Status> request =
+        roster.accountRequest(link.invited(), account).map(AccountRequest::status);
+    Standing standing = link.standing();
+    if (request.equals(Optional.of(Status.PENDING)) && !(open && matches)) {
+      standing = Standing.WAITING;
+    } else if (request.equals(Optional.of(Status.DECLINED)) && !open && !accepted) {
+      standing = Standing.DECLINED;
+    }
+    return new Found(
+        link.invited(), standing, link.partnership(), link.name(), link.account(), !matches);
   }
 
   private static Standing standing(PersonLinkRow link, InvitedPerson its, Instant now) {
@@ -99,25 +150,26 @@ public record ComingIn(CommandRunner runner) {
   }
 
   /**
-   * Somebody comes in by a link. Whoever is refused is recorded, and the business unit is told
-   * where the link was used before.
+   * Accepts an invitation, or asks the business unit to confirm the account: the result is then
+   * {@link Standing#WAITING}. Refusals are recorded, and the business unit is told if the link had
+   * been used before.
    */
-  public Outcome<Found> comeIn(Who who, Secret secret) {
-    Optional<Found> found = find(who.partnership(), secret);
+  public Outcome<Found> comeIn(Who who, AccountProfile profile, Secret secret) {
+    Optional<Found> found = find(who, profile, secret);
     if (found.isEmpty()) {
       return new Outcome.NotFound<>("link");
     }
-    Found its = found.get();
     Outcome<Found> outcome =
         runner.enter(
             who,
-            new Command.ComeIn(its.invited()),
-            (data, tx, now) -> {
-              PartnershipJournal own = new PartnershipJournal(who.partnership(), tx, data, now);
-              found(secret, own).ifPresent(still -> accept(own, still, who.person()));
-              return its;
-            });
-    if (its.standing() == Standing.USED) {
+            new Command.ComeIn(found.get().invited()),
+            (data, tx, now) ->
+                use(
+                    secret,
+                    new PartnershipJournal(who.partnership(), tx, data, now),
+                    who,
+                    profile));
+    if (found.get().standing() == Standing.USED) {
       runner.found(who.partnership(), (data, tx, now) -> tried(who.partnership(), secret, tx, now));
     }
     return outcome;
@@ -128,17 +180,38 @@ public record ComingIn(CommandRunner runner) {
     return true;
   }
 
-  private static void accept(PartnershipJournal own, Found its, PersonId person) {
-    if (its.standing() == Standing.REPLACED) {
+  /** Reads the link again, so that the address is compared in the transaction that writes. */
+  private static Found use(Secret secret, PartnershipJournal own, Who who, AccountProfile profile) {
+    Found link =
+        found(secret, own, who, profile)
+            .orElseThrow(() -> new Undone(new Outcome.NotFound<>("link")));
+    if (link.standing() == Standing.REPLACED || link.standing() == Standing.DECLINED) {
       throw new Undone(
           new Outcome.Refused<>(
               List.of(Reason.integrity("link", "A newer link was made since this one."))));
     }
+    if (link.standing() == Standing.WAITING) {
+      return link;
+    }
+    PersonId account = who.person();
+    if (!link.needsConfirmation()) {
+      append(own, new InvitationAccepted(link.invited(), account), account);
+      return link;
+    }
+    PartnershipData.Journal after = append(own, profile.request(link.invited(), account), account);
+    Roster roster = Engine.roster(after.entries(), Instant.MAX);
+    new AccountRequestNotifier(new Telling(own.p(), own.tx(), own.data(), own.now()))
+        .requested(roster.accountRequest(link.invited(), account).orElseThrow());
+    return forAccount(link, roster, account, profile);
+  }
+
+  private static PartnershipData.Journal append(
+      PartnershipJournal own, Happening event, PersonId person) {
     PartnershipData.Journal journal = own.journal();
-    own.append(
+    return own.append(
         journal,
         new Proposal(
-            List.of(new InvitationAccepted(its.invited(), person)),
+            List.of(event),
             new At(own.now()),
             own.now(),
             new Actor(person, INVITED),

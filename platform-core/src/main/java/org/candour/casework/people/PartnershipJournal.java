@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.casework.command.Command;
 import org.candour.casework.journal.ErasedValues;
 import org.candour.casework.journal.HoldingRows;
@@ -19,6 +20,7 @@ import org.candour.casework.store.PersonRow;
 import org.candour.casework.store.Store;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
+import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Held;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Reach;
@@ -28,10 +30,13 @@ import org.candour.engine.ruling.Proposal;
 import org.candour.framework.Framework;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
+import org.candour.journal.Happening.AccountConfirmed;
+import org.candour.journal.Happening.AccountDeclined;
 import org.candour.journal.Happening.Appointed;
 import org.candour.journal.Happening.AppointmentEnded;
 import org.candour.journal.Happening.Corrected;
 import org.candour.journal.Happening.HowToReach;
+import org.candour.journal.Happening.InvitationAccepted;
 import org.candour.journal.Happening.InvitationWithdrawn;
 import org.candour.journal.Happening.PersonInvited;
 import org.candour.journal.Happening.PersonNamed;
@@ -59,6 +64,10 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
 
   public PartnershipData.Journal journal() {
     return data.journal(Subject.ofPartnership(p.value()), Ids.ofPartnership(p));
+  }
+
+  Roster roster() {
+    return Engine.roster(journal().entries(), Instant.MAX);
   }
 
   /** Appends what the engine admits; refused: nothing is written. */
@@ -136,7 +145,29 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
 
   /** All that a command says happened, written together. */
   List<Happening> happenings(Command.OnPeople command) {
+    if (command instanceof Command.ConfirmAccount confirm) {
+      return decision(
+          new AccountConfirmed(confirm.request()),
+          confirm.request(),
+          request -> new InvitationAccepted(request.invited(), request.account()));
+    }
+    if (command instanceof Command.DeclineAccount decline) {
+      return decision(
+          new AccountDeclined(decline.request()),
+          decline.request(),
+          request -> new PersonInvited(request.invited()));
+    }
     return command instanceof Command.InvitePerson it ? invited(it) : List.of(happening(command));
+  }
+
+  /** A decision on an account and its effect. Without a pending request the engine refuses it. */
+  private List<Happening> decision(
+      Happening decision, long place, Function<AccountRequest, Happening> effect) {
+    return roster()
+        .accountRequest(place)
+        .filter(AccountRequest::isPending)
+        .map(request -> List.of(decision, effect.apply(request)))
+        .orElse(List.of(decision));
   }
 
   /** They have an id of their own until they come in, by which all this is said of them. */

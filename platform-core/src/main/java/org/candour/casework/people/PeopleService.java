@@ -9,6 +9,7 @@ import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.journal.ErasedValues;
+import org.candour.casework.mail.AccountRequestNotifier;
 import org.candour.casework.mail.PersonLinks;
 import org.candour.casework.mail.Telling;
 import org.candour.casework.request.Change;
@@ -19,6 +20,7 @@ import org.candour.casework.request.Undone;
 import org.candour.casework.secret.MadeLink;
 import org.candour.casework.store.opening.SandboxId;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
@@ -35,6 +37,18 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
    */
   public Optional<PeopleView> view(Who who, Optional<LocalDate> day) {
     return queries.read(who, request -> new PeopleViews(request).on(day));
+  }
+
+  /** How many accounts are waiting for this user's decision; 0 outside the business unit. */
+  public int accountsToConfirm(Who who) {
+    return queries
+        .read(
+            who,
+            request ->
+                request.caller().runs()
+                    ? PartnershipJournal.of(request).roster().pendingAccounts().size()
+                    : 0)
+        .orElse(0);
   }
 
   /** A command on the people of a partnership. */
@@ -55,6 +69,9 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
           PartnershipData.Journal after = after(own, change, journal, command);
           change.data().forgetNames();
           PeopleView view = views.of(after, today);
+          if (command instanceof Command.ConfirmAccount confirm) {
+            notifyConfirmed(change, view.roster(), confirm.request());
+          }
           return new CommandRunner.Written<>(
               invited(change, view, command).map(view::handing).orElse(view), "people");
         },
@@ -77,13 +94,23 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         journal, change.proposal(own.happenings(command)), false, change.caller().framework());
   }
 
+  private static void notifyConfirmed(Change change, Roster roster, long place) {
+    roster
+        .accountRequest(place)
+        .filter(request -> roster.address(request.account()).isPresent())
+        .ifPresent(new AccountRequestNotifier(Telling.of(change.request()))::confirmed);
+  }
+
   /** Whoever was just invited gets a mail, or whoever invited them the link to hand over. */
   private static Optional<MadeLink> invited(
       Change change, PeopleView view, Command.OnPeople command) {
     boolean handsOver =
         (command instanceof Command.InvitePerson first && first.handOver())
-            || (command instanceof Command.InviteAgain again && again.handOver());
-    if (!(command instanceof Command.InvitePerson || command instanceof Command.InviteAgain)) {
+            || (command instanceof Command.InviteAgain again && again.handOver())
+            || (command instanceof Command.DeclineAccount decline && decline.handOver());
+    if (!(command instanceof Command.InvitePerson
+        || command instanceof Command.InviteAgain
+        || command instanceof Command.DeclineAccount)) {
       return Optional.empty();
     }
     if (SandboxId.is(change.partnership())) {

@@ -84,6 +84,8 @@ final class Wanted {
           Map.entry("InviteAgain", "Send an invitation again"),
           Map.entry("WithdrawInvitation", "Withdraw an invitation"),
           Map.entry("ComeIn", "Come in by an invitation"),
+          Map.entry("ConfirmAccount", "Confirm an account for an invitation"),
+          Map.entry("DeclineAccount", "Decline an account for an invitation"),
           Map.entry("SayHowToReach", "Say how somebody is reached"),
           Map.entry("ChooseMail", "Choose how they are told by mail"),
           Map.entry("SendAgain", "Send a mail again"),

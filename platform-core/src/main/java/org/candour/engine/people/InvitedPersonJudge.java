@@ -7,6 +7,9 @@ import org.candour.criteria.Value;
 import org.candour.engine.ruling.Judgement;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
+import org.candour.journal.Happening.AccountConfirmationRequested;
+import org.candour.journal.Happening.AccountConfirmed;
+import org.candour.journal.Happening.AccountDeclined;
 import org.candour.journal.Happening.Appointed;
 import org.candour.journal.Happening.HowToReach;
 import org.candour.journal.Happening.InvitationAccepted;
@@ -20,6 +23,7 @@ import org.candour.time.Civil;
 record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
   private static final String PERSON = "person";
   private static final String ADDRESS = "address";
+  private static final String REQUEST = "request";
 
   /** Whether it was for this to judge. */
   boolean judges(Happening what) {
@@ -32,6 +36,12 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
       waits(it.person());
     } else if (what instanceof InvitationAccepted it) {
       accepted(it);
+    } else if (what instanceof AccountConfirmationRequested request) {
+      linkUsed(request.invited(), request.person());
+    } else if (what instanceof AccountConfirmed confirmed) {
+      decidable(confirmed.request()).ifPresent(this::confirmable);
+    } else if (what instanceof AccountDeclined declined) {
+      decidable(declined.request());
     } else if (what instanceof HowToReach it) {
       reached(it);
     } else {
@@ -121,32 +131,99 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
                     + " somebody else has it now, take it away there first.");
   }
 
+  /** An account accepts for itself, unless the business unit has just confirmed it. */
+  private void accepted(InvitationAccepted accepted) {
+    boolean confirmed =
+        roster()
+            .accountRequest(accepted.invited(), accepted.person())
+            .filter(
+                request ->
+                    context.proposal().what().contains(new AccountConfirmed(request.place())))
+            .isPresent();
+    if (!confirmed) {
+      linkUsed(accepted.invited(), accepted.person());
+    }
+  }
+
   /**
-   * It binds the account of whoever comes. Somebody who holds something here already is another
-   * person, and nobody gives themself anything by an invitation that they made.
+   * The checks on any account that uses a link, whether it is accepted at once or has to wait. An
+   * account that already has a role here is another person, and nobody gives themself a role by an
+   * invitation that they made.
    */
-  private void accepted(InvitationAccepted it) {
-    judgement.against(account(it.person()));
-    if (!context.self(it.person())) {
+  private void linkUsed(PersonId invitee, PersonId account) {
+    judgement.against(account(account));
+    if (!context.self(account)) {
       judgement.against(Reason.authority("Nobody comes in for somebody else."));
     }
-    Optional<InvitedPerson> invited = roster().invitation(it.invited());
+    Optional<InvitedPerson> invited = roster().invitation(invitee);
     if (invited.filter(InvitedPerson::waits).isEmpty()) {
       judgement.against(Reason.integrity("invited", "This invitation has been used or withdrawn."));
     } else if (!context.now().isBefore(invited.get().until())) {
       judgement.against(Reason.integrity("invited", "This invitation has ended."));
     }
-    if (holds(it.person())) {
+    if (holds(account)) {
       judgement.against(
           Reason.integrity(PERSON, "You hold something in this partnership already.")
               .toMend(
                   "If the link is for somebody else, hand it on: it still works. If it is for you,"
                       + " ask the business unit to appoint you on your own page."));
-    } else if (context.grown().journal().stream().anyMatch(entry -> gives(entry, it))) {
+    } else if (madeInvitation(account, invitee)) {
       judgement.against(
           Reason.authority("You made this invitation, and nobody appoints themself.")
               .toMend("Hand the link to the person it is for. It still works."));
     }
+  }
+
+  /** The request, if it is pending and the caller may decide it. */
+  private Optional<AccountRequest> decidable(long place) {
+    if (!context.runs()) {
+      judgement.against(
+          Reason.authority("Only the business unit can confirm or decline an account.")
+              .toMend("Ask the business unit to decide."));
+      return Optional.empty();
+    }
+    Optional<AccountRequest> request =
+        roster().accountRequest(place).filter(AccountRequest::isPending);
+    if (request.isEmpty()) {
+      judgement.against(
+          Reason.integrity(REQUEST, "This account is not waiting for confirmation.")
+              .toMend(
+                  "A colleague may have decided, or the invitation may have been accepted or"
+                      + " withdrawn. Check the history on the People page."));
+    }
+    return request;
+  }
+
+  /** The account may have been given a role while it waited, so the checks on it are repeated. */
+  private void confirmable(AccountRequest request) {
+    if (isCallersOwn(request)) {
+      judgement.against(
+          Reason.authority("You cannot confirm your own account, or one with your email address.")
+              .toMend("Ask a colleague in the business unit to decide."));
+    } else if (holds(request.account())) {
+      judgement.against(
+          Reason.integrity(REQUEST, "This account already has a role in the partnership.")
+              .toMend(
+                  "Decline it. If that person needs another role, appoint them on their page."));
+    } else if (madeInvitation(request.account(), request.invited())) {
+      judgement.against(
+          Reason.authority("This account made the invitation, so it cannot accept it.")
+              .toMend("Decline it."));
+    }
+  }
+
+  private boolean isCallersOwn(AccountRequest request) {
+    Optional<String> callersAddress = roster().address(context.proposal().by().person());
+    return context.self(request.account())
+        || callersAddress
+            .flatMap(own -> request.address().filter(address -> WorkAddress.same(own, address)))
+            .isPresent();
+  }
+
+  private boolean madeInvitation(PersonId account, PersonId invitee) {
+    return context.grown().journal().stream()
+        .filter(entry -> entry.stamp().by().person().equals(account))
+        .anyMatch(entry -> gives(entry, invitee));
   }
 
   /** Today or later. */
@@ -160,11 +237,9 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
     return held.until().map(last -> !last.isBefore(context.today())).orElse(true);
   }
 
-  private static boolean gives(Entry entry, InvitationAccepted it) {
-    boolean about =
-        (entry.what() instanceof PersonInvited invited && invited.person().equals(it.invited()))
-            || (entry.what() instanceof Appointed made && made.person().equals(it.invited()));
-    return about && entry.stamp().by().person().equals(it.person());
+  private static boolean gives(Entry entry, PersonId invitee) {
+    return (entry.what() instanceof PersonInvited invited && invited.person().equals(invitee))
+        || (entry.what() instanceof Appointed made && made.person().equals(invitee));
   }
 
   private void reached(HowToReach it) {

@@ -60,6 +60,9 @@ public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
     if (what instanceof Appointed it) {
       return Optional.of(it.person());
     }
+    if (what instanceof Happening.AccountConfirmationRequested request) {
+      return Optional.of(request.invited()); // an account that was not confirmed has no record
+    }
     if (what instanceof AppointmentEnded it) {
       return Optional.ofNullable(byAppointment.get(it.appointment()));
     }

@@ -36,14 +36,17 @@ import org.candour.tenancy.PersonId;
  * @param invited who was invited, by the id they have until they come in
  * @param held every appointment, ended and withdrawn ones too, and those that wait for somebody who
  *     was invited, in the order they were made
+ * @param accountRequests accounts that needed confirmation to accept an invitation, oldest first
  */
 public record Roster(
     Map<PersonId, Value> names,
     Map<PersonId, Value> addresses,
     Map<PersonId, Reach> reaches,
     Map<PersonId, InvitedPerson> invited,
-    List<Held> held) {
+    List<Held> held,
+    List<AccountRequest> accountRequests) {
   public Roster {
+    accountRequests = List.copyOf(accountRequests);
     names = Map.copyOf(names);
     addresses = Map.copyOf(addresses);
     reaches = Map.copyOf(reaches);
@@ -86,7 +89,8 @@ public record Roster(
     Map<PersonId, Reach> reaches = new HashMap<>();
     Map<PersonId, InvitedPerson> invited = new HashMap<>();
     Map<String, Held> held = new LinkedHashMap<>();
-    for (KnownEntry known : KnownEntry.upTo(asKnownAt, journal)) {
+    List<KnownEntry> entries = KnownEntry.upTo(asKnownAt, journal);
+    for (KnownEntry known : entries) {
       if (!known.entry().effective()) {
         continue;
       }
@@ -124,7 +128,8 @@ public record Roster(
         addresses,
         reaches,
         invited,
-        held.values().stream().flatMap(one -> now(one, invited).stream()).toList());
+        held.values().stream().flatMap(one -> now(one, invited).stream()).toList(),
+        AccountRequest.in(entries));
   }
 
   private static void invite(
@@ -199,6 +204,23 @@ public record Roster(
   /** How the invitation of somebody stands who is known by such an id. */
   public Optional<InvitedPerson> invitation(PersonId person) {
     return Optional.ofNullable(invited.get(person));
+  }
+
+  /** The request recorded at this place in the journal. */
+  public Optional<AccountRequest> accountRequest(long place) {
+    return accountRequests.stream().filter(request -> request.place() == place).findFirst();
+  }
+
+  /** An account's latest request to accept an invitation. */
+  public Optional<AccountRequest> accountRequest(PersonId invitee, PersonId account) {
+    return accountRequests.stream()
+        .filter(request -> request.invited().equals(invitee) && request.account().equals(account))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** The accounts that are waiting for the business unit's decision, oldest first. */
+  public List<AccountRequest> pendingAccounts() {
+    return accountRequests.stream().filter(AccountRequest::isPending).toList();
   }
 
   /** Who this is by now: whoever came in by an invitation has another id since. */

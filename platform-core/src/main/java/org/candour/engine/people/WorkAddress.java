@@ -1,6 +1,7 @@
 package org.candour.engine.people;
 
 import java.net.IDN;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,7 @@ public final class WorkAddress {
   private static final Pattern DOMAIN =
       Pattern.compile("([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?\\.)+[A-Za-z0-9-]*[A-Za-z0-9]");
   private static final int NAME_AT_MOST = 64;
+  private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
 
   /** {@code Ann Carter <ann@example.org>}, as mail programs write it, or a link to write to her. */
   private static final Pattern WITH_NAME = Pattern.compile("(?:[^<>]*<|mailto:)([^<>]*?)>?[;,.]?");
@@ -40,6 +42,18 @@ public final class WorkAddress {
         && text.length() <= LONGEST
         && NAME.matcher(text.substring(0, at)).matches()
         && DOMAIN.matcher(ascii(text.substring(at + 1))).matches();
+  }
+
+  /**
+   * Whether two addresses are equal, ignoring the case of ASCII letters only. Unicode case folding
+   * would equate different mailboxes: it maps the Kelvin sign to "k" and a dotless i to "I".
+   */
+  public static boolean same(String first, String second) {
+    return lowerCaseAscii(first).equals(lowerCaseAscii(second));
+  }
+
+  private static String lowerCaseAscii(String text) {
+    return CAPITALS.matcher(text).replaceAll(run -> run.group().toLowerCase(Locale.ROOT));
   }
 
   private static String ascii(String domain) {

@@ -188,6 +188,9 @@ class JournalFormatTest {
         new Happening.PersonInvited(new PersonId("invited 1")),
         new Happening.InvitationAccepted(new PersonId("invited 1"), MO),
         new Happening.InvitationWithdrawn(new PersonId("invited 1")),
+        new Happening.AccountConfirmationRequested(new PersonId("invited 1"), MO, true, ANSWERS),
+        new Happening.AccountConfirmed(7),
+        new Happening.AccountDeclined(7),
         new Happening.HowToReach(MO, ANSWERS),
         new Appointed(
             "a1",

@@ -1,8 +1,10 @@
 package org.candour.web.operator;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -10,11 +12,16 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import org.candour.casework.people.AccountProfile;
+import org.candour.edge.Broker;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
+import org.candour.edge.SessionCookie;
+import org.candour.edge.SignIns;
 import org.candour.operating.Joining;
 import org.candour.operating.Joining.Invited;
 import org.candour.operating.Joining.Standing;
+import org.candour.signin.Sessions;
 import org.candour.tenancy.PersonId;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Done;
@@ -36,6 +43,9 @@ public class JoinController {
 
   @Inject Joining joining;
   @Inject Pages pages;
+  @Inject Sessions sessions;
+  @Inject Broker broker;
+  @Inject Instance<SignIns> demoUsers;
 
   @PathParam("opened")
   String id = "";
@@ -46,17 +56,22 @@ public class JoinController {
   @GET
   @WithoutSignIn
   @Paced(Pace.SIGN_IN)
-  public Response show(@Context SecurityContext security) {
-    return security.getUserPrincipal() == null
-        ? show(joining.find(id, secret), GONE, false)
-        : answer(joining.find(id, secret, PageCallers.person(security)), GONE);
+  public Response show(@Context HttpServletRequest request, @Context SecurityContext security) {
+    if (security.getUserPrincipal() == null) {
+      return show(joining.find(id, secret), GONE, false);
+    }
+    PersonId person = PageCallers.person(security);
+    return answer(joining.find(id, secret, person, profile(person, request)), GONE);
   }
 
   @POST
   @Paced(Pace.SIGN_IN)
-  public Response join(@Context SecurityContext security) {
+  public Response join(@Context HttpServletRequest request, @Context SecurityContext security) {
     PersonId person = PageCallers.person(security);
-    Invited invited = joining.join(id, secret, person);
+    Invited invited = joining.join(id, secret, person, profile(person, request));
+    if (invited.standing() == Standing.WAITING) {
+      return Pages.goTo(Addresses.of("join", id, secret));
+    }
     if (invited.standing() == Standing.OPEN) {
       return invited.first()
           ? Pages.goTo(Addresses.of("p", id, "policy", "tasks"))
@@ -69,6 +84,17 @@ public class JoinController {
     return answer(invited, REFUSED);
   }
 
+  /** Read from the ID token in the session, so that no readable copy of the address is stored. */
+  private AccountProfile profile(PersonId person, HttpServletRequest request) {
+    if (demoUsers.isResolvable() && demoUsers.get().invented(person.value())) {
+      return AccountProfile.DEMO;
+    }
+    return SessionCookie.in(request)
+        .flatMap(sessions::ticket)
+        .map(broker::profile)
+        .orElse(AccountProfile.UNKNOWN);
+  }
+
   /** Whoever came in by it goes on to their work. */
   private Response answer(Invited invited, int otherwise) {
     return invited.standing() == Standing.IN
@@ -79,7 +105,9 @@ public class JoinController {
   private Response show(Invited invited, int otherwise, boolean signedIn) {
     JoinPage page = JoinPage.of(invited, Addresses.of("join", id, secret), signedIn);
     return pages.show(
-        invited.standing() == Standing.OPEN ? 200 : otherwise,
+        invited.standing() == Standing.OPEN || invited.standing() == Standing.WAITING
+            ? 200
+            : otherwise,
         "operator/join.vm",
         Page.plain(page.title()),
         page);

@@ -25,6 +25,12 @@ public record JoinPage(
       "The account that you sign in with will be yours in this partnership. The link then works no"
           + " more.";
 
+  private static final String NEEDS_CONFIRMATION =
+      "The account you are signed in with is not verified for the email address that was invited."
+          + " If you have an account for that address, sign out and open this link again. If you"
+          + " continue, the business unit will see your account’s name and email address, and must"
+          + " confirm it before you get access.";
+
   static JoinPage of(Invited invited, String here, boolean signedIn) {
     boolean open = invited.standing() == Standing.OPEN;
     // who came in by a used one goes on from there, and anybody else is seen to have tried it
@@ -32,11 +38,15 @@ public record JoinPage(
     return new JoinPage(
         title(invited),
         open ? whose(invited) : said(invited, reason -> Optional.of(reason.says())),
-        open ? BINDS : said(invited, Reason::remedy),
+        open ? next(invited) : said(invited, Reason::remedy),
         invited.name(),
         open || signsIn ? here : "",
         open,
         signedIn);
+  }
+
+  private static String next(Invited invited) {
+    return invited.needsConfirmation() ? NEEDS_CONFIRMATION : BINDS;
   }
 
   private static String whose(Invited invited) {
@@ -60,6 +70,8 @@ public record JoinPage(
       case ENDED -> "This link has ended";
       case REPLACED -> "There is a newer link";
       case WITHDRAWN -> "You are not invited any more";
+      case WAITING -> "Your account is awaiting confirmation";
+      case DECLINED -> "Your account was not confirmed";
       case REFUSED, OPERATOR -> "You cannot use this link";
       case UNKNOWN -> "This link does not work";
     };

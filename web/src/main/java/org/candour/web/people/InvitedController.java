@@ -28,7 +28,10 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.eclipse.microprofile.config.Config;
 
-/** Sending an invitation again, or withdrawing it. The buttons stand on the page of people. */
+/**
+ * Handles the invitation buttons on the People page: send again, withdraw, and confirm or decline
+ * an account.
+ */
 @Path("p/{partnership}/people/invited")
 @Controller
 @RequestScoped
@@ -53,22 +56,10 @@ public class InvitedController {
       @Context SecurityContext security) {
     Caller caller = callers.enter(partnership, security);
     Submitted said = new Submitted(sent);
-    boolean withdraws = said.is("do", "withdraw");
-    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
-    PersonId who = said.person("who").orElseThrow(NotFoundException::new);
+    Command.OnPeople command = command(said);
     return OutcomePage.of(
-        casework
-            .people()
-            .on(
-                caller.who(),
-                withdraws
-                    ? new Command.WithdrawInvitation(who)
-                    : new Command.InviteAgain(who, handsOver),
-                TermsFields.terms(said)),
-        now ->
-            withdraws
-                ? Pages.goTo(PeopleAddress.people(caller), Done.INVITATION_WITHDRAWN)
-                : invited(now, caller, pages, request),
+        casework.people().on(caller.who(), command, TermsFields.terms(said)),
+        now -> completed(now, message(command), caller, pages, request),
         (status, reasons) ->
             pages.show(
                 status,
@@ -84,8 +75,47 @@ public class InvitedController {
                     .failing(reasons.stream().map(r -> FieldError.of(r, "")).toList())));
   }
 
+  private Command.OnPeople command(Submitted form) {
+    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    return switch (form.text("do")) {
+      case "confirm" -> new Command.ConfirmAccount(accountRequest(form));
+      case "decline" -> new Command.DeclineAccount(accountRequest(form), handsOver);
+      case "withdraw" -> new Command.WithdrawInvitation(invitee(form));
+      default -> new Command.InviteAgain(invitee(form), handsOver);
+    };
+  }
+
+  private static PersonId invitee(Submitted form) {
+    return form.person("who").orElseThrow(NotFoundException::new);
+  }
+
+  private static long accountRequest(Submitted form) {
+    try {
+      return Long.parseLong(form.text("request"));
+    } catch (NumberFormatException notANumber) {
+      throw new NotFoundException();
+    }
+  }
+
+  private static Done message(Command.OnPeople command) {
+    if (command instanceof Command.ConfirmAccount) {
+      return Done.ACCOUNT_CONFIRMED;
+    }
+    if (command instanceof Command.DeclineAccount) {
+      return Done.ACCOUNT_DECLINED;
+    }
+    return command instanceof Command.WithdrawInvitation
+        ? Done.INVITATION_WITHDRAWN
+        : Done.INVITATION_SENT;
+  }
+
   /** After somebody was invited: the link, where no mail takes it to them. */
   static Response invited(PeopleView now, Caller caller, Pages pages, HttpServletRequest request) {
+    return completed(now, Done.INVITATION_SENT, caller, pages, request);
+  }
+
+  private static Response completed(
+      PeopleView now, Done message, Caller caller, Pages pages, HttpServletRequest request) {
     return now.link()
         .map(
             link ->
@@ -93,6 +123,6 @@ public class InvitedController {
                     "people/link.vm",
                     PeopleAddress.below(caller, "A link for " + link.name()),
                     HandedLink.of(link, request)))
-        .orElseGet(() -> Pages.goTo(PeopleAddress.people(caller), Done.INVITATION_SENT));
+        .orElseGet(() -> Pages.goTo(PeopleAddress.people(caller), message));
   }
 }

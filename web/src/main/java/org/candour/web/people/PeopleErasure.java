@@ -7,6 +7,7 @@ import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Value;
 import org.candour.journal.Entry;
+import org.candour.journal.Happening.AccountConfirmationRequested;
 import org.candour.journal.Happening.HowToReach;
 import org.candour.journal.Happening.PersonNamed;
 import org.candour.rule.Sentence;
@@ -77,6 +78,9 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
 
   /** Whose name or telephone it holds; whoever was invited is who they came in as. */
   private Optional<PersonId> about(Entry entry) {
+    if (entry.what() instanceof AccountConfirmationRequested request) {
+      return Optional.of(request.person());
+    }
     Optional<PersonId> person =
         entry.what() instanceof PersonNamed named
             ? Optional.of(named.person())

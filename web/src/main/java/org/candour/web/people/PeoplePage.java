@@ -21,6 +21,7 @@ import org.candour.wording.NameOrder;
  * @param left what is due and has nobody to do it
  * @param add where a person is invited; empty for those who may not
  * @param here where invitations are sent again and withdrawn
+ * @param accounts accounts that are waiting for confirmation
  * @param invited who has not come in yet
  * @param tried who came in by a link that somebody else tried lately
  */
@@ -32,6 +33,7 @@ public record PeoplePage(
     List<Row> others,
     String here,
     String key,
+    List<AccountRequestCard> accounts,
     List<InvitedRow> invited,
     List<Tried> tried,
     ErrorSummary wrong) {
@@ -63,6 +65,7 @@ public record PeoplePage(
         all.stream().filter(r -> r.now().isEmpty()).toList(),
         PeopleAddress.people(caller) + "/invited",
         UUID.randomUUID().toString(),
+        AccountRequestCard.pending(view, caller),
         invited(view, caller),
         tried(view, caller),
         ErrorSummary.of(List.of()));
@@ -94,7 +97,17 @@ public record PeoplePage(
   /** The same with what stood against a button. */
   PeoplePage failing(List<FieldError> against) {
     return new PeoplePage(
-        tabs, add, left, holding, others, here, key, invited, tried, ErrorSummary.of(against));
+        tabs,
+        add,
+        left,
+        holding,
+        others,
+        here,
+        key,
+        accounts,
+        invited,
+        tried,
+        ErrorSummary.of(against));
   }
 
   private static Row row(PersonId person, Spans spans, Caller caller) {

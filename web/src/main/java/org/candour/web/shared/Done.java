@@ -49,6 +49,9 @@ public enum Done {
   INVITATION_SENT("The invitation is on its way. They stand under “Invited” until they come in."),
   INVITATION_WITHDRAWN("The invitation has been withdrawn. Its link works no more."),
   JOINED("You have come in. This is what you hold here."),
+  ACCOUNT_CONFIRMED("Account confirmed. The invited person now has access."),
+  ACCOUNT_DECLINED(
+      "Account declined. The old link no longer works, and a new one is on its way to the invited address."),
   APPOINTED("The appointment has been recorded."),
   ENDED("The end of the appointment has been recorded."),
   SIGNED_OUT("You are signed in only where it is listed here."),

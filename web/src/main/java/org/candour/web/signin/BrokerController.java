@@ -23,6 +23,7 @@ import org.candour.edge.Broker;
 import org.candour.edge.NotSignedIn;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
+import org.candour.edge.ScopeRefusedException;
 import org.candour.tenancy.PersonId;
 import org.candour.web.shared.Page;
 import org.candour.web.shared.Pages;
@@ -70,6 +71,11 @@ public class BrokerController {
               SignInController.safe(arrival.to()))
           .header(HttpHeaders.SET_COOKIE, arrival.cookie())
           .build();
+    } catch (ScopeRefusedException refused) {
+      LOG.warning(refused.getMessage());
+      Response.ResponseBuilder retry = Response.seeOther(refused.retry());
+      refused.cookies().forEach(cookie -> retry.header(HttpHeaders.SET_COOKIE, cookie));
+      return retry.build();
     } catch (NotSignedIn e) {
       return failed(e);
     }

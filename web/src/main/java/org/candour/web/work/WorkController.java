@@ -65,6 +65,7 @@ public class WorkController {
   /** What waits for whoever looks, beside what is due. */
   private List<Link> left(Caller caller) {
     return Stream.of(
+            accounts(caller),
             minutes(caller),
             returned(caller),
             kept(caller),
@@ -74,6 +75,20 @@ public class WorkController {
             callbacks(caller))
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** Accounts that used an invitation link and have no access until they are confirmed. */
+  private List<Link> accounts(Caller caller) {
+    int waiting = caller.runs() ? casework.people().accountsToConfirm(caller.who()) : 0;
+    return waiting == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Confirm or decline "
+                    + waiting
+                    + (waiting == 1 ? " account" : " accounts")
+                    + " waiting to join the partnership",
+                Addresses.of("p", caller.who().partnership().value(), "people") + "#accounts"));
   }
 
   /** Minutes to confirm, and those that came back to be changed. */

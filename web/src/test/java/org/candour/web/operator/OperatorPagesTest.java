@@ -57,7 +57,7 @@ class OperatorPagesTest {
     JoinPage page =
         JoinPage.of(
             open
-                ? new Invited(standing, "Ashmere", "Jo Hartley", true, List.of())
+                ? new Invited(standing, "Ashmere", "Jo Hartley", true, false, List.of())
                 : Invited.not(standing),
             "/join/a/b",
             true);

@@ -4,6 +4,7 @@ import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.OAuth2Error;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
@@ -19,12 +20,16 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.api.identity.TokenProfileParser;
+import org.candour.casework.people.AccountProfile;
 import org.candour.edge.Broker;
 import org.candour.edge.NotSignedIn;
 import org.candour.edge.NotSignedIn.Why;
 import org.candour.edge.PublicAddress;
+import org.candour.edge.ScopeRefusedException;
 import org.candour.signin.SessionLimits;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -74,13 +79,14 @@ public class OpenIdBroker implements Broker {
 
   @Override
   public Departure depart(String to) throws NotSignedIn {
+    return depart(to, new Scope("openid", "email", "profile"));
+  }
+
+  private Departure depart(String to, Scope scope) throws NotSignedIn {
     Attempt attempt = Attempt.begun(to);
     URI there =
         new AuthenticationRequest.Builder(
-                ResponseType.CODE,
-                new Scope("openid"),
-                new ClientID(told().client()),
-                told().back())
+                ResponseType.CODE, scope, new ClientID(told().client()), told().back())
             .endpointURI(provider().metadata().getAuthorizationEndpointURI())
             .state(attempt.state())
             .nonce(attempt.nonce())
@@ -92,13 +98,20 @@ public class OpenIdBroker implements Broker {
   }
 
   @Override
-  public Arrival arrive(@Nullable String query, Map<String, String> cookies) throws NotSignedIn {
+  public Arrival arrive(@Nullable String query, Map<String, String> cookies)
+      throws NotSignedIn, ScopeRefusedException {
     AuthorizationResponse answer = read(query);
     Attempt attempt =
         Optional.ofNullable(answer.getState())
             .flatMap(state -> begun(state, cookies))
             .orElseThrow(
                 () -> new NotSignedIn(Why.NOT_BEGUN, "nobody began this sign-in in this browser"));
+    if (!answer.indicatesSuccess()
+        && OAuth2Error.INVALID_SCOPE.equals(answer.toErrorResponse().getErrorObject())) {
+      Departure retry = depart(attempt.to(), new Scope("openid"));
+      throw new ScopeRefusedException(
+          retry.address(), List.of(attempt.forgotten(address), retry.cookie()));
+    }
     JWT token = provider().redeem(code(answer), attempt);
     IDTokenClaimsSet claims = provider().verified(token, attempt);
     demandFresh(claims);
@@ -107,6 +120,11 @@ public class OpenIdBroker implements Broker {
         token.serialize(),
         attempt.to(),
         attempt.forgotten(address));
+  }
+
+  @Override
+  public AccountProfile profile(String ticket) {
+    return TokenProfileParser.parse(ticket);
   }
 
   @Override

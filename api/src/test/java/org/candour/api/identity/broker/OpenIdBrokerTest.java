@@ -1,5 +1,6 @@
 package org.candour.api.identity.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -25,11 +26,13 @@ import java.util.Date;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.casework.people.AccountProfile;
 import org.candour.edge.Broker.Arrival;
 import org.candour.edge.Broker.Departure;
 import org.candour.edge.NotSignedIn;
 import org.candour.edge.NotSignedIn.Why;
 import org.candour.edge.PublicAddress;
+import org.candour.edge.ScopeRefusedException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -57,7 +60,7 @@ class OpenIdBrokerTest {
   private Departure departure;
 
   @BeforeEach
-  void somebody_leaves() throws NotSignedIn {
+  void somebody_leaves() throws Exception {
     departure = broker.depart("/p/north/cases");
     provider.gives(() -> provider.signed(provider.claims(asked("nonce")).build()));
   }
@@ -84,7 +87,7 @@ class OpenIdBrokerTest {
     return "code=a-code&state=" + asked("state") + "&iss=" + provider.issuer();
   }
 
-  private Arrival arrive() throws NotSignedIn {
+  private Arrival arrive() throws Exception {
     return broker.arrive(answer(), cookies());
   }
 
@@ -96,7 +99,7 @@ class OpenIdBrokerTest {
   void is_asked_with_state_nonce_a_challenge_and_how_recent_it_must_be() {
     assertTrue(departure.address().toString().startsWith(provider.issuer() + "/auth?"));
     assertEquals("code", asked("response_type"));
-    assertEquals("openid", asked("scope"));
+    assertEquals("openid email profile", asked("scope"));
     assertEquals("S256", asked("code_challenge_method"));
     assertEquals("1800", asked("max_age"));
     assertEquals("https://candour.example/sign-in/back", asked("redirect_uri"));
@@ -114,7 +117,7 @@ class OpenIdBrokerTest {
   }
 
   @Test
-  void says_who_it_is_where_to_go_on_and_how_to_sign_out() throws NotSignedIn {
+  void says_who_it_is_where_to_go_on_and_how_to_sign_out() throws Exception {
     Arrival arrival = arrive();
     assertEquals("somebody", arrival.person());
     assertEquals("/p/north/cases", arrival.to());
@@ -129,7 +132,7 @@ class OpenIdBrokerTest {
 
   @Test
   void redeems_the_code_with_the_verifier_of_the_challenge_and_the_clients_secret()
-      throws NotSignedIn {
+      throws Exception {
     arrive();
     String redeemed =
         provider.asked.stream().filter(a -> a.startsWith("/token")).findFirst().orElseThrow();
@@ -142,7 +145,39 @@ class OpenIdBrokerTest {
   }
 
   @Test
-  void takes_a_token_of_a_key_that_was_changed_meanwhile() throws NotSignedIn {
+  void reads_the_name_and_verified_address_from_the_ticket() throws Exception {
+    provider.gives(
+        () ->
+            provider.signed(
+                provider
+                    .claims(asked("nonce"))
+                    .claim("name", "Ann Carter")
+                    .claim("email", "ann@example.org")
+                    .claim("email_verified", true)
+                    .build()));
+    assertThat(broker.profile(arrive().ticket()))
+        .isEqualTo(
+            new AccountProfile(
+                Optional.of("Ann Carter"),
+                Optional.of("ann@example.org"),
+                AccountProfile.Assurance.VERIFIED));
+  }
+
+  @Test
+  void signs_in_without_an_address_if_the_issuer_refuses_the_scopes() throws Exception {
+    String refusal = "error=invalid_scope&state=" + asked("state") + "&iss=" + provider.issuer();
+    ScopeRefusedException refused =
+        assertThrows(ScopeRefusedException.class, () -> broker.arrive(refusal, cookies()));
+    departure = new Departure(refused.retry(), refused.cookies().get(1));
+
+    assertThat(asked("scope")).isEqualTo("openid");
+    Arrival arrival = arrive();
+    assertThat(arrival.to()).isEqualTo("/p/north/cases");
+    assertThat(broker.profile(arrival.ticket())).isEqualTo(AccountProfile.UNKNOWN);
+  }
+
+  @Test
+  void takes_a_token_of_a_key_that_was_changed_meanwhile() throws Exception {
     arrive();
     provider.changesItsKey();
     assertEquals("somebody", arrive().person());

@@ -1,0 +1,111 @@
+package org.candour.engine.people;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.Happening.AccountConfirmationRequested;
+import org.candour.journal.Happening.AccountConfirmed;
+import org.candour.journal.Happening.AccountDeclined;
+import org.candour.journal.Happening.InvitationAccepted;
+import org.candour.journal.Happening.InvitationWithdrawn;
+import org.candour.tenancy.PersonId;
+
+/**
+ * An account's request to accept an invitation that was sent to another address.
+ *
+ * <p>A request reserves nothing: the link still works for the invited person, and other accounts
+ * can wait beside it. It outlasts its link, so that declining one account does not cancel another.
+ *
+ * @param place of its journal entry, which identifies it
+ */
+public record AccountRequest(
+    long place, AccountConfirmationRequested entry, Instant requested, Status status) {
+  /** What became of a request. */
+  public enum Status {
+    PENDING,
+    CONFIRMED,
+    DECLINED,
+    /** The invitation was accepted or withdrawn before the business unit decided. */
+    LAPSED
+  }
+
+  /** Every request in a partnership's journal, oldest first. */
+  static List<AccountRequest> in(List<KnownEntry> journal) {
+    Map<Long, AccountRequest> requests = new LinkedHashMap<>();
+    for (KnownEntry known : journal) {
+      if (!known.entry().effective()) {
+        continue;
+      }
+      if (known.what() instanceof AccountConfirmationRequested entry) {
+        Instant recorded = known.entry().stamp().recorded();
+        requests.put(
+            known.place(), new AccountRequest(known.place(), entry, recorded, Status.PENDING));
+      } else if (known.what() instanceof AccountConfirmed confirmed) {
+        requests.computeIfPresent(
+            confirmed.request(), (place, request) -> request.settle(Status.CONFIRMED));
+      } else if (known.what() instanceof AccountDeclined declined) {
+        requests.computeIfPresent(
+            declined.request(), (place, request) -> request.settle(Status.DECLINED));
+      } else if (known.what() instanceof InvitationAccepted accepted) {
+        lapse(requests, accepted.invited());
+      } else if (known.what() instanceof InvitationWithdrawn withdrawn) {
+        lapse(requests, withdrawn.person());
+      }
+    }
+    return List.copyOf(requests.values());
+  }
+
+  private static void lapse(Map<Long, AccountRequest> requests, PersonId invited) {
+    requests.replaceAll(
+        (place, request) ->
+            request.invited().equals(invited) ? request.settle(Status.LAPSED) : request);
+  }
+
+  private AccountRequest settle(Status outcome) {
+    return isPending() ? new AccountRequest(place, entry, requested, outcome) : this;
+  }
+
+  public boolean isPending() {
+    return status == Status.PENDING;
+  }
+
+  /** The id of the invited person. */
+  public PersonId invited() {
+    return entry.invited();
+  }
+
+  public PersonId account() {
+    return entry.person();
+  }
+
+  /** The name on the account, which its holder may have chosen; empty if absent or erased. */
+  public Optional<String> name() {
+    return text(AccountConfirmationRequested.NAME);
+  }
+
+  /** The account's email address; empty if absent or erased. */
+  public Optional<String> address() {
+    return text(AccountConfirmationRequested.ADDRESS);
+  }
+
+  /** Whether the identity provider had verified the address. */
+  public boolean verified() {
+    return entry.verified();
+  }
+
+  /** Whether a name or address was supplied and has been erased since. */
+  public boolean isErased(String field) {
+    return entry.answers().containsKey(field) && text(field).isEmpty();
+  }
+
+  private Optional<String> text(String field) {
+    return Optional.ofNullable(entry.answers().get(field))
+        .map(Value::open)
+        .filter(Value.Text.class::isInstance)
+        .map(value -> ((Value.Text) value).text());
+  }
+}

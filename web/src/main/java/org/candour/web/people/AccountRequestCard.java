@@ -1,0 +1,62 @@
+package org.candour.web.people;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.people.AccountRequest;
+import org.candour.engine.people.WorkAddress;
+import org.candour.time.Civil;
+import org.candour.wording.AccountRequestWords;
+
+/**
+ * A waiting account beside the invitation that it used, for the business unit to compare.
+ *
+ * @param roles what the account gets if it is confirmed
+ * @param warning what is wrong with the account's address; empty if it has none
+ */
+public record AccountRequestCard(
+    long request,
+    String invitedName,
+    String invitedAddress,
+    List<String> roles,
+    String accountName,
+    String accountAddress,
+    String warning,
+    String requested) {
+
+  /** Empty for users outside the business unit. */
+  static List<AccountRequestCard> pending(PeopleView view, Caller caller) {
+    return caller.runs()
+        ? view.roster().pendingAccounts().stream().map(request -> of(request, view)).toList()
+        : List.of();
+  }
+
+  private static AccountRequestCard of(AccountRequest request, PeopleView view) {
+    Spans spans = new Spans(view);
+    Optional<String> invitedAddress = view.roster().address(request.invited());
+    return new AccountRequestCard(
+        request.place(),
+        spans.name(request.invited()),
+        invitedAddress.orElse("Not recorded"),
+        spans.of(request.invited()).stream().map(spans::what).toList(),
+        AccountRequestWords.name(request),
+        AccountRequestWords.address(request),
+        warning(request, invitedAddress),
+        Civil.words(request.requested()));
+  }
+
+  /** Never says "verified", which could be read as "this is the invited person". */
+  private static String warning(AccountRequest request, Optional<String> invitedAddress) {
+    if (request.address().isEmpty()) {
+      return "";
+    }
+    if (!request.verified()) {
+      return "Not verified";
+    }
+    String address = request.address().get();
+    return invitedAddress.filter(invited -> WorkAddress.same(invited, address)).isPresent()
+        ? ""
+        : "Different address";
+  }
+}
