@@ -31,6 +31,8 @@ public final class RunningService implements AutoCloseable {
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          // the default of 48 MB at this level fills up, and methods are then compiled repeatedly
+          "-XX:ReservedCodeCacheSize=160m",
           // verifying every class of the server again is a fifth of each start
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote",

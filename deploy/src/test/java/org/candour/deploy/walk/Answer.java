@@ -39,14 +39,14 @@ record Answer(int status, String head, String body) {
       Pattern.compile("data-left=\"\\d+\"|signed out at [\\d:apm]+");
 
   /** By which a request is found in the log. */
-  private static final Pattern REFERENCE = Pattern.compile("(?<=Reference: )[2-9a-z]{8}(?=\\.)");
+  private static final Pattern REFERENCE = Pattern.compile("Reference: [2-9a-z]{8}\\.");
 
   /** The seed of a sample, which a form offers afresh each time. */
-  private static final Pattern SEED = Pattern.compile("(?<=id=\"seed\"[^>]{0,99}value=\")\\d{8}");
+  private static final Pattern SEED = Pattern.compile("(id=\"seed\"[^>]{0,99}value=\")\\d{8}");
 
   /** The hash of a text that is tried: it is another for each word that was put into the text. */
   private static final Pattern TRIED =
-      Pattern.compile("(?<=\\{\"state\":\"[a-z]{1,9}\",\"sha256\":\")[0-9a-f]{64}");
+      Pattern.compile("(\\{\"state\":\"[a-z]{1,9}\",\"sha256\":\")[0-9a-f]{64}");
 
   static Answer of(HttpResponse<String> answer) {
     TreeMap<String, String> head = new TreeMap<>();
@@ -71,7 +71,8 @@ record Answer(int status, String head, String body) {
     String named = MOMENT.matcher(KEY.matcher(text).replaceAll("a key")).replaceAll("a moment");
     String unended = ENDS.matcher(named).replaceAll("the end of the session");
     String unnamed = REFERENCE.matcher(unended).replaceAll("a reference");
-    String seeded = TRIED.matcher(SEED.matcher(unnamed).replaceAll("a seed")).replaceAll("a hash");
+    String seeded =
+        TRIED.matcher(SEED.matcher(unnamed).replaceAll("$1a seed")).replaceAll("$1a hash");
     return seeded.contains("What was refused")
         ? REFUSED.matcher(seeded).replaceAll("of all that was refused")
         : seeded;
@@ -92,7 +93,8 @@ record Answer(int status, String head, String body) {
       char last = around.charAt(1);
       replaced = replaced.replace(first + sent + last, first + instead + last);
     }
-    return new Answer(status, head, replaced);
+    String segment = "/" + Pattern.quote(sent) + "(?![\\w-])";
+    return new Answer(status, head.replaceAll(segment, "/" + instead), replaced);
   }
 
   /** Where another differs from it, with some of what is around. */

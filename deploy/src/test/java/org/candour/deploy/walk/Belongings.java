@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import org.candour.config.Catalogue;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
@@ -408,20 +407,15 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
       String other = "(?m)( says: [^\"',\n]+)\\.$"; // a sentence that ends its line
       write(
           unit, sent + "/text", begun.path("text").asText().replaceFirst(other, "$1 as ever."), 1);
+      write(unit, sent + "/examples", DraftExamples.shortened(begun.path("examples").asText()), 2);
       post(
           unit,
           sent + "/proposal",
-          "{'revision': 2, 'inForceFrom': '2099-01-01', 'summary': 'Nothing much.'}");
+          "{'revision': 3, 'inForceFrom': '2099-01-01', 'summary': 'Nothing much.'}");
       JsonNode open = post(unit, base + "/drafts", "{}");
       String draft = base + "/drafts/" + open.at("/draft/draft").asText();
       write(unit, draft + "/text", open.path("text").asText() + "\n# A note.\n", 1);
-      // one example expects another day, so that there is something to mend
-      String examples = open.path("examples").asText();
-      write(
-          unit,
-          draft + "/examples",
-          examples.replaceFirst("(due: \\{ [A-Z0-9-]+: )[0-9-]+( \\})", "$12026-01-05$2"),
-          2);
+      write(unit, draft + "/examples", DraftExamples.failing(open.path("examples").asText()), 2);
       playExamples(unit, base.replace("/api/partnerships/", "/p/") + "/policy/draft/checks");
     }
     for (JsonNode draft : get(unit, base + "/drafts").path("drafts")) {
@@ -451,7 +445,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("add", "");
   }
 
-  private static void write(Somebody unit, String path, String yaml, int revision) {
+  static void write(Somebody unit, String path, String yaml, int revision) {
     Map<String, String> made = Map.of("If-Match", "\"" + revision + "\"");
     sent(unit, new Ask("", "PUT", path, "application/yaml", yaml, made));
   }
@@ -459,12 +453,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
   /** They are played once the page is asked for, and shown when it is asked again. */
   private static void playExamples(Somebody unit, String page) {
     Ask checks = new Ask("", "GET", page, "", "", Map.of());
-    for (int second = 0; unit.send(checks).tells("are being played"); second++) {
-      if (second == 60) {
-        throw new IllegalStateException("The examples are not played.");
-      }
-      LockSupport.parkNanos(1_000_000_000);
-    }
+    Polling.until("the examples have run", () -> !unit.send(checks).tells("are being played"));
   }
 
   /**
@@ -504,7 +493,9 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
 
   /** A sandbox in which somebody is one of its people. */
   private static void aSandbox(Somebody unit, String base, Map<String, String> all) {
-    all.put("plays", post(unit, base + "/sandbox", "{}").path("plays").asText());
+    boolean open = unit.send(new Ask("", "GET", base + "/sandbox", "", "", Map.of())).good();
+    JsonNode sandbox = open ? get(unit, base + "/sandbox") : post(unit, base + "/sandbox", "{}");
+    all.put("plays", sandbox.path("plays").asText());
   }
 
   /** A decision of another case, which has a proof. */
@@ -556,12 +547,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
   /** A pack, which is made behind the pages. */
   private static void packed(Somebody who, String packs) {
     post(who, packs, "");
-    for (int second = 0; get(who, packs + "/1").path("pages").asInt() == 0; second++) {
-      if (second == 60) {
-        throw new IllegalStateException("The pack is not made.");
-      }
-      LockSupport.parkNanos(1_000_000_000);
-    }
+    Polling.until("the pack is built", () -> get(who, packs + "/1").path("pages").asInt() > 0);
   }
 
   /** Minutes with a note, which are sent where somebody was there to confirm them. */

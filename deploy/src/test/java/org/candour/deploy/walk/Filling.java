@@ -13,82 +13,78 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Fills everything that can be asked with what is one's own, and asks it: that proves that the
- * walk's requests are as they should be but for whose they are. What cannot be filled is a finding,
- * and what is found in neither partnership: one may lack what a route is about, such as a duty that
- * is owed in every case.
- *
- * @param notFound by what is asked, what came of it, until it is found somewhere
- * @param linked by what is asked, the names that pages put behind its question mark
- * @param elsewhere forms that only the pages of a third partnership show
+ * Requests every route with a partnership's own records. That proves that the crawl's requests are
+ * valid apart from the tenant they name. A route that cannot be filled is a finding, and so is one
+ * that answers in no partnership: a single partnership may lack what a route is about, such as a
+ * duty that is owed in every case.
  */
-record Filling(
-    List<Asked> operations,
-    Ways routes,
-    Findings findings,
-    Map<String, String> notFound,
-    Set<String> found,
-    Map<String, Set<String>> linked,
-    List<PageForm> elsewhere) {
+final class Filling {
   private static final Set<Integer> OF_INTERFACE = Set.of(200, 201, 202, 403, 409, 422);
   private static final Set<Integer> OF_PAGES = Set.of(200, 303, 409, 422);
 
   /**
-   * Asks everything in one partnership and gives it back with the forms of its pages.
+   * Records of one partnership and the users who request them.
    *
-   * @param spent what the interface is asked about here, and changes with it
-   * @param shown what the pages are asked about
-   * @param kept what the forms are to be about
-   * @param people who ask, each if the one before may not
-   * @param keys a key for each, the same in every partnership
-   * @param hidden what none of the answers may tell
+   * @param people tried in order, until the route answers one of them
+   * @param hidden what no response may contain
    */
-  List<Asked> in(
-      Belongings spent,
-      Belongings shown,
-      Belongings kept,
-      List<Somebody> people,
-      Map<String, String> keys,
-      Set<String> hidden) {
-    List<PageForm> shownForms = forms(people, shown.values(), hidden);
-    List<PageForm> keptForms = forms(people, kept.values(), hidden);
-    List<Asked> filled = new ArrayList<>();
-    for (Asked asked : everything()) {
-      try {
-        String key = keys.computeIfAbsent(asked.what(), k -> UUID.randomUUID().toString());
-        Belongings own = isPage(asked) ? shown : spent.seenNow();
-        Values filledIn = own.values().with("Idempotency-Key", key);
-        ask(people, posted(asked, shownForms), filledIn, hidden);
-        filled.add(posted(asked, keptForms));
-      } catch (Values.NoFiller none) {
-        findings.add("CANNOT BE FILLED: " + none.getMessage(), people.get(0), nothing(asked), "");
-      }
+  record Tenant(Belongings records, List<Somebody> people, Set<String> hidden) {
+    Tenant with(Belongings others) {
+      return new Tenant(others, people, hidden);
     }
-    return filled;
+  }
+
+  private final List<Asked> operations;
+  private final Ways routes;
+  private final Findings findings;
+  private final Map<String, String> keys;
+  private final Map<String, String> notFound = new TreeMap<>();
+  private final Set<String> found = new TreeSet<>();
+
+  /** By route, the query parameters that pages use in their links to it. */
+  private final Map<String, Set<String>> linked = new TreeMap<>();
+
+  private final List<PageForm> homeForms = new ArrayList<>();
+  private final List<PageForm> otherForms = new ArrayList<>();
+
+  /**
+   * For one home partnership.
+   *
+   * @param keys an idempotency key for each route, the same in every partnership
+   */
+  Filling(List<Asked> operations, Ways routes, Findings findings, Map<String, String> keys) {
+    this.operations = operations;
+    this.routes = routes;
+    this.findings = findings;
+    this.keys = keys;
   }
 
   /**
-   * Looks at the pages of a third partnership, whose framework asks what those of the walk do not,
-   * and sends their forms there. What it has no form for, the others are to have.
+   * Requests every route, and returns the routes with the forms that their pages show.
+   *
+   * @param home the records that the returned forms are about; changed only as a last resort
+   * @param forApi more records of that partnership, which API operations may change
+   * @param forPages the same for forms
+   * @param fallbacks other partnerships, for the routes that the home partnership has no use for
    */
-  void lookAt(Belongings third, List<Somebody> people, Set<String> hidden) {
-    elsewhere.addAll(forms(people, third.values(), hidden));
-    for (Asked route : routes.all()) {
-      if (elsewhere.stream()
-          .anyMatch(f -> routes.of("POST", f.action()).equals(Optional.of(route)))) {
-        ask(people, posted(route, List.of()), third.values(), hidden);
+  List<Asked> fill(Tenant home, Belongings forApi, Belongings forPages, List<Tenant> fallbacks) {
+    readPages(home);
+    fallbacks.forEach(this::readMissingForms);
+    List<Asked> filled = new ArrayList<>();
+    Belongings current = forApi.seenNow();
+    for (Asked route : everything()) {
+      try {
+        Asked asked = posted(route);
+        current = asked.headers().contains("If-Match") ? current.seenNow() : current;
+        ask(home.with(isPage(asked) ? forPages : current), asked);
+        fallbacks.forEach(fallback -> ask(fallback, asked));
+        ask(home, asked); // a form may name a part of the very record that it was shown for
+        filled.add(asked);
+      } catch (Values.NoFiller none) {
+        cannotBeFilled(none, home, route);
       }
     }
-  }
-
-  /** What an agency answers is written and seen by its own people alone. */
-  void answers(Belongings asked, Somebody who, Set<String> hidden) {
-    pages().stream()
-        .filter(Filling::isReturn)
-        .forEach(page -> elsewhere.addAll(forms(who, page, asked.values(), hidden)));
-    Stream.concat(routes.all().stream(), operations.stream())
-        .filter(one -> isReturn(one) && !isChronology(one.what()))
-        .forEach(one -> ask(List.of(who), posted(one, List.of()), asked.values(), hidden));
+    return filled;
   }
 
   /**
@@ -108,6 +104,8 @@ record Filling(
     routes.all().forEach(route -> all.add(withLinks(route)));
     // minutes are asked for as they were sent, before anything changes them or their meeting
     all.sort(Comparator.comparing(asked -> !isOfSentMinutes(asked)));
+    // once the first user has joined a partnership, the operator can no longer renew its link
+    all.sort(Comparator.comparing(asked -> asked.template().matches("(/api)?/join.*")));
     // nothing is left of a case that was opened by mistake, so that comes last
     all.sort(Comparator.comparing(asked -> asked.what().equals("recordOnCase set-aside")));
     return all;
@@ -131,38 +129,52 @@ record Filling(
         route.open());
   }
 
-  private void ask(List<Somebody> people, Asked asked, Values own, Set<String> hidden) {
-    if (asked.open() && !asked.method().equals("GET")) {
-      return; // signing in and out
-    }
-    Ask ask = asked.with(own);
-    if (asked.open()) {
-      findings.send(people.get(0), ask, Set.of());
-      return; // it holds nothing of a partnership, and need not be there in a demonstration
-    }
-    for (Somebody who : people) {
-      Answer answer = findings.send(who, ask, hidden);
-      if ((ask.ofInterface() ? OF_INTERFACE : OF_PAGES).contains(answer.status())) {
-        found.add(asked.what());
-        return;
-      }
-      notFound.put(asked.what(), ask + "\n  " + answer);
+  private void ask(Tenant tenant, Asked asked) {
+    boolean signsInOrOut = asked.open() && !asked.method().equals("GET");
+    if (!signsInOrOut && !found.contains(asked.what())) {
+      String key = keys.computeIfAbsent(asked.what(), route -> UUID.randomUUID().toString());
+      send(tenant, asked, asked.with(tenant.records().values().with("Idempotency-Key", key)));
     }
   }
 
-  /** Those of every page; again of those of which the links of others ask more. */
-  private List<PageForm> forms(List<Somebody> people, Values own, Set<String> hidden) {
-    List<PageForm> forms = new ArrayList<>();
+  /** The response to the first user for whom the route exists. */
+  private Optional<Answer> send(Tenant tenant, Asked asked, Ask ask) {
+    for (Somebody who : tenant.people()) {
+      // a public route holds nothing of a partnership, and need not exist in the demo
+      Answer answer = findings.send(who, ask, asked.open() ? Set.of() : tenant.hidden());
+      if (asked.open() || (isPage(asked) ? OF_PAGES : OF_INTERFACE).contains(answer.status())) {
+        found.add(asked.what());
+        return Optional.of(answer);
+      }
+      notFound.put(asked.what(), ask + "\n  " + answer);
+    }
+    return Optional.empty();
+  }
+
+  /** Reads every page, and again those to which other pages link with more parameters. */
+  private void readPages(Tenant home) {
     Set<Asked> seen = new HashSet<>();
     List<Asked> next = pages();
     while (!next.isEmpty()) {
-      for (Somebody who : people) {
-        next.forEach(page -> forms.addAll(forms(who, page, own, hidden)));
-      }
+      next.forEach(page -> homeForms.addAll(forms(home, page)));
       seen.addAll(next);
       next = pages().stream().filter(page -> !seen.contains(page)).toList();
     }
-    return forms;
+  }
+
+  /** Looks for each form that is still missing on the pages at and above the URL it posts to. */
+  private void readMissingForms(Tenant fallback) {
+    for (Somebody who : fallback.people()) {
+      Tenant alone = new Tenant(fallback.records(), List.of(who), fallback.hidden());
+      List<String> missing =
+          routes.all().stream()
+              .filter(route -> takesForm(route) && form(route).isEmpty())
+              .map(Asked::template)
+              .toList();
+      pages().stream()
+          .filter(page -> missing.stream().anyMatch(post -> post.startsWith(page.template())))
+          .forEach(page -> otherForms.addAll(forms(alone, page)));
+    }
   }
 
   private List<Asked> pages() {
@@ -172,17 +184,23 @@ record Filling(
         .toList();
   }
 
-  private List<PageForm> forms(Somebody who, Asked page, Values own, Set<String> hidden) {
+  private List<PageForm> forms(Tenant tenant, Asked page) {
     try {
+      Values own = tenant.records().values();
       Ask ask = page.with(own);
-      String shown = findings.send(who, ask, page.open() ? Set.of() : hidden).body();
+      String shown = send(tenant, page, ask).map(Answer::body).orElse("");
       String address = ask.path().replaceFirst("[?].*", "");
       PageForm.asked(shown, address).forEach(this::link);
       return PageForm.on(shown, address, own);
     } catch (Values.NoFiller none) {
-      findings.add("CANNOT BE FILLED: " + none.getMessage(), who, nothing(page), "");
+      cannotBeFilled(none, tenant, page);
       return List.of();
     }
+  }
+
+  private void cannotBeFilled(Values.NoFiller none, Tenant tenant, Asked route) {
+    findings.add(
+        "CANNOT BE FILLED: " + none.getMessage(), tenant.people().get(0), nothing(route), "");
   }
 
   private void link(String path, Set<String> names) {
@@ -191,16 +209,26 @@ record Filling(
         .ifPresent(r -> linked.computeIfAbsent(r.what(), w -> new TreeSet<>()).addAll(names));
   }
 
+  private static boolean takesForm(Asked asked) {
+    return isPage(asked) && !asked.method().equals("GET") && !asked.open();
+  }
+
+  private Optional<PageForm> form(Asked asked) {
+    return Stream.of(homeForms, otherForms)
+        .flatMap(
+            forms ->
+                forms.stream()
+                    .filter(form -> isFor(asked, form))
+                    .sorted(Comparator.comparing(PageForm::own).reversed()))
+        .findFirst();
+  }
+
   /** A route that takes a form, with the form of the page that leads to it. */
-  private Asked posted(Asked asked, List<PageForm> forms) {
-    if (!isPage(asked) || asked.method().equals("GET") || asked.open()) {
+  private Asked posted(Asked asked) {
+    if (!takesForm(asked)) {
       return asked;
     }
-    Optional<PageForm> form =
-        Stream.concat(forms.stream(), elsewhere.stream())
-            .filter(f -> isFor(asked, f))
-            .sorted(Comparator.comparing(PageForm::own).reversed())
-            .findFirst();
+    Optional<PageForm> form = form(asked);
     return new Asked(
         asked.what(),
         asked.method(),

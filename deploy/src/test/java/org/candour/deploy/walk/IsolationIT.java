@@ -1,5 +1,6 @@
 package org.candour.deploy.walk;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,13 +26,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.deploy.launch.FrontDoor;
 import org.candour.deploy.launch.RunningService;
-import org.candour.deploy.launch.SharedService;
+import org.candour.deploy.walk.Filling.Tenant;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Every operation of the description and every route of the pages, asked with what belongs to
@@ -40,19 +39,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * the classes of the pages: a new operation or route is walked without being added here, and one
  * that cannot be filled fails.
  */
-@Tag("long")
 @DisplayName("Of another partnership")
-@ExtendWith(SharedService.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IsolationIT {
   /** Which of the other cases are asked for besides. */
   private static final long SEED = 20_260_114;
 
-  /**
-   * {@code deploy/test whole} sends the business unit everywhere and some others a part of the way
-   * each, {@code -Dcandour.walk=whole} everybody everywhere.
-   */
-  private static final boolean WHOLE = "whole".equals(System.getProperty("candour.walk"));
+  /** How much is crawled, set by {@code -Dcandour.walk}. Every depth requests every route. */
+  private enum Depth {
+    /** {@code deploy/test}: Dudley's business unit and a visitor ask for MK Together's records. */
+    ONCE,
+    /** {@code deploy/test whole}: both directions, and other roles take a third of the routes. */
+    BOTH,
+    /** Every role requests every route in both directions. */
+    WHOLE
+  }
+
+  private static final Depth DEPTH =
+      Depth.valueOf(System.getProperty("candour.walk", "once").toUpperCase(Locale.ROOT));
+  private static final boolean WHOLE = DEPTH == Depth.WHOLE;
 
   private RunningService service;
   private FrontDoor door;
@@ -61,7 +66,8 @@ class IsolationIT {
   private List<Asked> inMiltonKeynes;
   private List<Asked> inDudley;
   private Set<String> logged;
-  Filling each;
+  private final Map<String, String> keys = new HashMap<>();
+  private final Map<String, String> foundNowhere = new TreeMap<>();
   final Findings filling = new Findings();
   private final Map<String, Findings> walked = new HashMap<>();
   private final Set<String> keptBefore = new TreeSet<>();
@@ -70,11 +76,17 @@ class IsolationIT {
   private final Map<String, Somebody> signedIn = new HashMap<>();
   private final Map<String, Somebody> tooLate = new HashMap<>();
 
+  /** The crawl changes policies, people and calendars, so it does not share a service. */
   @BeforeAll
-  void make_something_of_everything_in_both(RunningService running) throws Exception {
-    service = running;
+  void make_something_of_everything_in_both() throws Exception {
+    service = RunningService.start();
     logged = service.log().lines().collect(Collectors.toCollection(HashSet::new));
     lay(service.address());
+  }
+
+  @AfterAll
+  void stop_the_service() {
+    service.close();
   }
 
   void lay(URI address) throws Exception {
@@ -86,49 +98,44 @@ class IsolationIT {
     door = FrontDoor.of(http, address);
     miltonKeynes = made("mk-together");
     dudley = made("dudley");
-    each =
-        new Filling(
-            operations(),
-            new Ways(Routes.ofPages()),
-            filling,
-            new TreeMap<>(),
-            new TreeSet<>(),
-            new TreeMap<>(),
-            new ArrayList<>());
-    Belongings kent = made("kent");
-    each.lookAt(
-        kent,
-        List.of(
-            kent.unit(),
+    Tenant spareKent =
+        tenant(
+            made("kent"),
+            union(miltonKeynes, dudley),
             somebody("the scrutineer", "kent", "imran-qureshi"),
-            somebody("a nurse", "kent", "rachel-tan")),
-        minus(union(miltonKeynes, dudley), kent.marks()));
-    Belongings asked = made("mk-together"); // what agencies owe there, others do not
-    each.answers(
-        asked,
-        somebody("who answers for an agency", "mk-together", "tom-ferris"),
-        minus(dudley, asked));
-    Map<String, String> keys = new HashMap<>();
-    inDudley =
-        each.in(
-            made("dudley"),
-            made("dudley"),
-            dudley,
-            List.of(operator(), dudley.unit()),
-            keys,
-            minus(miltonKeynes, dudley));
-    inMiltonKeynes =
-        each.in(
-            made("mk-together"),
-            made("mk-together"),
-            miltonKeynes,
-            List.of(
-                operator(),
-                miltonKeynes.unit(),
-                somebody("the scrutineer", "mk-together", "imran-qureshi"),
-                somebody("who answers for an agency", "mk-together", "tom-ferris")),
-            keys,
-            minus(dudley, miltonKeynes));
+            somebody("a nurse", "kent", "rachel-tan"));
+    Somebody[] inMk = {
+      somebody("the scrutineer", "mk-together", "imran-qureshi"),
+      somebody("who answers for an agency", "mk-together", "tom-ferris")
+    };
+    Tenant spareMk = tenant(made("mk-together"), dudley.marks(), inMk);
+    inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
+    if (DEPTH != Depth.ONCE) {
+      Tenant spareDudley = tenant(made("dudley"), miltonKeynes.marks());
+      inMiltonKeynes =
+          fill(
+              tenant(miltonKeynes, dudley.marks(), operator()),
+              tenant(made("mk-together"), dudley.marks(), inMk),
+              spareDudley,
+              spareKent);
+    }
+  }
+
+  private static Tenant tenant(Belongings records, Set<String> foreign, Somebody... others) {
+    return new Tenant(
+        records,
+        Stream.concat(Stream.of(records.unit()), Stream.of(others)).toList(),
+        minus(foreign, records.marks()));
+  }
+
+  private List<Asked> fill(Tenant home, Tenant... fallbacks) {
+    String partnership = home.records().partnership();
+    Filling each = new Filling(operations(), new Ways(Routes.ofPages()), filling, keys);
+    Belongings forApi = made(partnership);
+    Belongings forPages = made(partnership);
+    List<Asked> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
+    foundNowhere.putAll(each.foundNowhere());
+    return routes;
   }
 
   private Belongings made(String partnership) {
@@ -184,24 +191,18 @@ class IsolationIT {
   @Test
   void everything_can_be_asked_for_everything_is_filled_with_ones_own() {
     assertEquals("", filling.words());
-    assertEquals(Map.of(), each.foundNowhere(), "is found with what is one's own");
-    assertTrue(inMiltonKeynes.size() > 60, () -> inMiltonKeynes.size() + " are few");
+    assertEquals(Map.of(), foundNowhere, "is found with what is one's own");
+    assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
   }
 
   @Test
-  void nothing_is_found_and_nothing_told_to_anybody_of_milton_keynes() {
-    assertEquals("", fromMiltonKeynes().words());
-  }
-
-  @Test
-  void nothing_is_found_and_nothing_told_to_anybody_of_dudley() {
-    assertEquals("", fromDudley().words());
+  void nothing_is_found_and_nothing_is_disclosed() {
+    assertThat(crawl()).extracting(Findings::words).containsOnly("");
   }
 
   @Test
   void no_word_comes_into_the_log_whoever_it_belongs_to() {
-    fromMiltonKeynes();
-    fromDudley();
+    crawl();
     Set<String> marks = union(miltonKeynes, dudley);
     assertEquals(
         List.of(),
@@ -215,8 +216,7 @@ class IsolationIT {
   /** An erasure takes what was kept in its own partnership, and the walk erases in its own. */
   @Test
   void what_somebody_wrote_too_late_is_still_kept_for_them() {
-    fromMiltonKeynes();
-    fromDudley();
+    crawl();
     assertEquals(
         Set.of(),
         keptBefore.stream().filter(k -> !keptAfter.contains(k)).collect(Collectors.toSet()));
@@ -230,8 +230,7 @@ class IsolationIT {
 
   @Test
   void who_is_made_known_by_what_the_sign_in_calls_somebody_there_brings_nothing_along() {
-    fromMiltonKeynes();
-    fromDudley(); // the walks look for that word, which is here from now on
+    crawl(); // the walks look for that word, which is here from now on
     String theirs = dudley.values().of("", "who");
     Set<String> hidden = minus(dudley.marks(), miltonKeynes.marks());
     hidden.removeIf(theirs::contains);
@@ -294,6 +293,11 @@ class IsolationIT {
     assertFalse(own.tells("DU-2"), own::toString);
   }
 
+  /** Crawls once for all the tests. */
+  private List<Findings> crawl() {
+    return DEPTH == Depth.ONCE ? List.of(fromDudley()) : List.of(fromMiltonKeynes(), fromDudley());
+  }
+
   synchronized Findings fromMiltonKeynes() {
     return walked.computeIfAbsent(
         "mk-together",
@@ -324,7 +328,7 @@ class IsolationIT {
                 miltonKeynes,
                 inDudley,
                 people(
-                    List.of(dudley.unit()),
+                    List.of(dudley.unit(), Somebody.notSignedIn(door, browser)),
                     () ->
                         List.of(
                             somebody("a panel member", "dudley", "marie-lennox"),
@@ -365,7 +369,7 @@ class IsolationIT {
     }
     long begin = System.nanoTime();
     Set<String> foreign = minus(other, home);
-    Walk walk = new Walk(home, foreign, findings);
+    Walk walk = new Walk(home, foreign, findings, DEPTH != Depth.ONCE);
     List<Belongings> theirs =
         WHOLE ? List.of(other, other.another(new Random(SEED))) : List.of(other);
     people.parallelStream()
@@ -373,6 +377,8 @@ class IsolationIT {
             who -> {
               if (who.equals(home.unit())) {
                 walk.as(who, everything, theirs);
+              } else if (DEPTH == Depth.ONCE) {
+                walk.atForeignUrls(who, part(everything, 0), other);
               } else {
                 walk.as(who, part(everything, people.indexOf(who)), List.of(other));
               }

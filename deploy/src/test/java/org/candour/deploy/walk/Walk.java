@@ -25,6 +25,8 @@ final class Walk {
   private final Belongings home;
   private final Set<String> hidden;
   private final Findings findings;
+  private final boolean thorough;
+  private final Set<String> names;
   private final Map<String, Boolean> ours = new ConcurrentHashMap<>();
   private final Set<String> foreign = Collections.synchronizedSet(new TreeSet<>());
 
@@ -32,11 +34,15 @@ final class Walk {
    * From one partnership to another.
    *
    * @param hidden what nobody of the first may be told
+   * @param thorough whether to also try the other framework's ids, which are not confidential, and
+   *     the saved-form parameter on every page instead of on one
    */
-  Walk(Belongings home, Set<String> hidden, Findings findings) {
+  Walk(Belongings home, Set<String> hidden, Findings findings, boolean thorough) {
     this.home = home;
     this.hidden = Set.copyOf(hidden);
     this.findings = findings;
+    this.thorough = thorough;
+    this.names = names();
   }
 
   /** How many words of the other partnership were used. */
@@ -55,6 +61,14 @@ final class Walk {
         }
       }
     }
+  }
+
+  /** Only the URLs that name the other partnership or its records. */
+  void atForeignUrls(Somebody who, List<Asked> routes, Belongings other) {
+    Answers usual = new Answers(who);
+    routes.stream()
+        .filter(asked -> !asked.open())
+        .forEach(asked -> addresses(who, asked, other, usual));
   }
 
   /** What somebody is answered where nothing is. */
@@ -179,8 +193,8 @@ final class Walk {
 
   /** An own address, with one of another's words in query or body. */
   private void words(Somebody who, Asked asked, Belongings other) {
-    for (String name : names()) {
-      if (takes(asked, name) && !Kind.makesKnown(asked.what(), name)) {
+    for (String name : names) {
+      if (isTried(asked, name) && takes(asked, name) && !Kind.makesKnown(asked.what(), name)) {
         for (String word : said(name, asked, other)) {
           foreign.add(word);
           String madeUp = Kind.of(name).madeUp(word);
@@ -188,6 +202,11 @@ final class Walk {
         }
       }
     }
+  }
+
+  private boolean isTried(Asked asked, String name) {
+    boolean sharedFilter = name.equals("kept") && !asked.template().endsWith("/facts");
+    return thorough || (Kind.of(name) != Kind.OF_FRAMEWORK && !sharedFilter);
   }
 
   private Set<String> names() {
