@@ -18,6 +18,7 @@ import org.candour.rule.Rule;
  * @param onlyWhen the cases it is asked in; empty: all of them
  * @param mustBe the answers that let the act through; empty: any answer, "none" included
  * @param each the fact that has several entries, of which each is to have one here; empty: none
+ * @param unlessAnswered another question of the same form whose answer makes this one optional
  */
 public record Ask(
     Field field,
@@ -25,7 +26,8 @@ public record Ask(
     Set<String> onlyFor,
     Optional<Criterion> onlyWhen,
     Set<String> mustBe,
-    Optional<Field> each) {
+    Optional<Field> each,
+    Optional<String> unlessAnswered) {
   public Ask {
     onlyFor = Set.copyOf(onlyFor);
     mustBe = Set.copyOf(mustBe);
@@ -38,7 +40,7 @@ public record Ask(
       Set<String> onlyFor,
       Optional<Criterion> onlyWhen,
       Set<String> mustBe) {
-    this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty());
+    this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty(), Optional.empty());
   }
 
   /** How many entries it has to have in a case with these facts, where they say so. */
@@ -63,7 +65,8 @@ public record Ask(
                     onlyFor,
                     onlyWhen,
                     mustBe,
-                    each))
+                    each,
+                    unlessAnswered))
         .orElse(this);
   }
 
@@ -80,6 +83,9 @@ public record Ask(
   public Optional<Reason> wrongWith(Map<String, Value> answers) {
     Value value = answers.get(field.id());
     if (value == null || Field.blank(value)) {
+      if (isExcusedBy(answers)) {
+        return Optional.empty();
+      }
       return rule.map(
           r ->
               Reason.of(r, field.id(), "“" + field.label() + "” has no answer.")
@@ -90,6 +96,11 @@ public record Ask(
                           .orElse("Answer it. If there is nothing to report, say so.")));
     }
     return field.wrongWith(value).or(() -> refusedBy(value.open()));
+  }
+
+  /** Whether the question that may be answered in place of this one has an answer. */
+  public boolean isExcusedBy(Map<String, Value> answers) {
+    return unlessAnswered.map(answers::get).filter(value -> !Field.blank(value)).isPresent();
   }
 
   /** The same in a case with these facts: whether each entry that is to have one has. */

@@ -13,6 +13,11 @@ public record OfficeDaysCount(Limit of) implements Limit {
     }
   }
 
+  /** A limit in words without the remark on closed days, wherever that is nested in it. */
+  public static String bareWords(Limit limit) {
+    return limit.words().replace(SAYS, "");
+  }
+
   /** Whether a limit passes over days that are not worked. */
   public static boolean inWorkingDays(Limit limit) {
     return limit instanceof WorkingDays

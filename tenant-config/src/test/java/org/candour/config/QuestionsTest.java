@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -36,6 +37,37 @@ class QuestionsTest {
 
   private static Kind defect(String ask) {
     return asking(ask).onlyDefect();
+  }
+
+  @Nested
+  class With_an_alternative {
+    private static final String EITHER =
+        "account: { name: What happened?, takes: text, rule: NS-G-01, unless answered: attached },"
+            + " attached: { name: Is it attached?, takes: yes or no, personal: no, must be: yes,"
+            + " rule: NS-G-01, unless answered: account }";
+
+    @Test
+    void takes_either_answer_alone() {
+      done(asking(EITHER), "answers: { account: A visit }", "steps: { notify: met }");
+      done(asking(EITHER), "answers: { attached: yes }", "steps: { notify: met }");
+    }
+
+    @Test
+    void refuses_a_form_with_neither() {
+      done(asking(EITHER), "without: [account, attached]", "refused: NS-G-01");
+    }
+
+    @Test
+    void still_checks_an_answer_that_was_not_needed() {
+      done(asking(EITHER), "answers: { account: A visit, attached: no }", "refused: NS-G-01");
+    }
+
+    @Test
+    void must_name_another_question_of_the_form() {
+      String question = "account: { name: What happened?, takes: text, unless answered: %s }";
+      assertThat(defect(question.formatted("missing"))).isEqualTo(Kind.DANGLING);
+      assertThat(defect(question.formatted("account"))).isEqualTo(Kind.DANGLING);
+    }
   }
 
   @Nested

@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,6 +51,13 @@ class ShippedFrameworksTest {
         its[2], HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text)));
     assertEquals(version, Catalogue.framework(partnership, version).version());
     assertEquals(List.of(), new FrameworkReader().read(text).defects());
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_the_hash_of_every_version_pinned(PartnershipId partnership) throws IOException {
+    assertThat(published().filter(line -> line.startsWith(partnership.value() + " ")))
+        .hasSize(Catalogue.newest(partnership));
   }
 
   static Stream<String> published() throws IOException {

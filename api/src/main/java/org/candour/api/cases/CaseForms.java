@@ -129,25 +129,33 @@ public final class CaseForms {
   }
 
   private static Command.OnCase doStep(Form form, Framework framework) {
+    String step = form.text("step");
     return new Command.DoStep(
-        reviewOrCase(form),
-        form.text("step"),
+        reviewOrCase(form, framework, step),
+        step,
         form.optionalText("agency"),
         form.optionalText("answer"),
         answers(form, framework));
   }
 
-  /** A duty of the case itself belongs to no review. */
-  private static String reviewOrCase(Form form) {
-    return form.optionalText("review").orElse(ReviewType.OF_CASE);
+  /**
+   * A duty of the case itself belongs to no review. A client may still name one for a duty that was
+   * a step of a review in an earlier version. That is unambiguous, because no step of a review may
+   * share its id with a duty of the case.
+   */
+  private static String reviewOrCase(Form form, Framework framework, String step) {
+    boolean caseDuty = framework.ofCase().flatMap(duties -> duties.step(step)).isPresent();
+    return form.optionalText("review").filter(review -> !caseDuty).orElse(ReviewType.OF_CASE);
   }
 
   private static Command.OnCase sendNotice(Form form, Framework framework) {
-    return new Command.SendNotice(reviewOrCase(form), form.text("step"));
+    String step = form.text("step");
+    return new Command.SendNotice(reviewOrCase(form, framework, step), step);
   }
 
   private static Command.OnCase planDay(Form form, Framework framework) {
-    return new Command.PlanDay(reviewOrCase(form), form.text("step"), form.when("on"));
+    String step = form.text("step");
+    return new Command.PlanDay(reviewOrCase(form, framework, step), step, form.when("on"));
   }
 
   private static Command.OnCase decide(Form form, Framework framework) {
@@ -161,9 +169,10 @@ public final class CaseForms {
   }
 
   private static Command.OnCase extend(Form form, Framework framework) {
+    String step = form.text("step");
     return new Command.Extend(
-        reviewOrCase(form),
-        form.text("step"),
+        reviewOrCase(form, framework, step),
+        step,
         form.text("rule"),
         form.day("until"),
         form.narrative("reason"));
@@ -194,9 +203,10 @@ public final class CaseForms {
   }
 
   private static Command.OnCase agree(Form form, Framework framework) {
+    String step = form.text("step");
     return new Command.Agree(
-        reviewOrCase(form),
-        form.text("step"),
+        reviewOrCase(form, framework, step),
+        step,
         form.oneOf("act", ACTS, Agreed.Act.ENDORSE),
         form.text("to"),
         form.optionalDay("until"),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.criteria.Value;
+import org.candour.form.Chronology;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.form.Part;
@@ -19,6 +20,10 @@ import org.candour.time.On;
  * is meant.
  */
 public record Answers(Map<String, List<Field>> fields) {
+  /** By chronology column, its id in the first release, which clients may still send. */
+  private static final Map<String, String> FORMER_COLUMNS =
+      Map.of(Chronology.DAY, "happened-on", Chronology.SOURCE, "recorded-in");
+
   public Answers {
     fields = Map.copyOf(fields);
   }
@@ -106,7 +111,7 @@ public record Answers(Map<String, List<Field>> fields) {
   private static Optional<Map<String, Value>> row(Field group, JsonNode entry) {
     Map<String, Value> row = new LinkedHashMap<>();
     for (Part part : group.parts()) {
-      Optional<JsonNode> sent = Optional.ofNullable(entry.get(part.field().id()));
+      Optional<JsonNode> sent = cell(group, entry, part.field().id());
       Optional<Value> value = sent.flatMap(node -> read(part.field(), node));
       if (sent.isPresent() && value.isEmpty()) {
         return Optional.empty();
@@ -115,6 +120,12 @@ public record Answers(Map<String, List<Field>> fields) {
     }
     boolean others = entry.size() > row.size();
     return entry.isObject() && !others ? Optional.of(row) : Optional.empty();
+  }
+
+  private static Optional<JsonNode> cell(Field group, JsonNode entry, String column) {
+    boolean formerId = group.kind() == FieldKind.CHRONOLOGY && !entry.has(column);
+    return Optional.ofNullable(
+        entry.get(formerId ? FORMER_COLUMNS.getOrDefault(column, column) : column));
   }
 
   private static Optional<Value> yesNo(boolean yes) {

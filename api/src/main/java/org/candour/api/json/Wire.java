@@ -51,6 +51,7 @@ public final class Wire {
   private static SimpleModule words() {
     return new SimpleModule("words")
         .addSerializer(Value.class, new Said())
+        .addSerializer(RewordedText.class, new RewordedTextSerializer())
         .addSerializer(When.class, as(JsonTimes::write))
         .addSerializer(RuleId.class, as(RuleId::value))
         .addSerializer(Holding.class, as(Wire::holding))
@@ -109,6 +110,17 @@ public final class Wire {
               && by.getAttribute(Reader.class) instanceof Reader reader
               && reader.description().isBefore(LaterCodes.PARTLY_KNOWN);
       by.defaultSerializeValue(Wire.value(whole ? new Value.NotKnown() : open), to);
+    }
+  }
+
+  private static final class RewordedTextSerializer extends JsonSerializer<RewordedText> {
+    @Override
+    public void serialize(RewordedText text, JsonGenerator to, SerializerProvider by)
+        throws IOException {
+      boolean firstDescription =
+          by.getAttribute(Reader.class) instanceof Reader reader
+              && reader.description().equals(LaterCodes.FIRST);
+      to.writeString(firstDescription ? text.original() : text.current());
     }
   }
 

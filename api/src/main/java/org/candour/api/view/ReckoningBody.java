@@ -3,6 +3,8 @@ package org.candour.api.view;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import org.candour.api.json.RewordedText;
+import org.candour.time.OfficeDaysCount;
 import org.candour.time.Reckoning;
 import org.candour.time.When;
 
@@ -18,7 +20,7 @@ import org.candour.time.When;
 public record ReckoningBody(
     String words,
     When from,
-    String limit,
+    RewordedText limit,
     LocalDate day,
     Instant tooLateFrom,
     List<Skipped> skipped,
@@ -37,7 +39,7 @@ public record ReckoningBody(
     return new ReckoningBody(
         counted.words(),
         counted.anchor(),
-        counted.limit().words(),
+        new RewordedText(counted.limit().words(), OfficeDaysCount.bareWords(counted.limit())),
         counted.day(),
         counted.tooLateFrom(),
         counted.skipped().stream().map(s -> new Skipped(s.day(), s.why())).toList(),

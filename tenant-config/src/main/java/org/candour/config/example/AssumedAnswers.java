@@ -22,7 +22,9 @@ record AssumedAnswers(Facts facts, LocalDate today) {
       if (ask.rule().isPresent()
           && ask.applies(option, facts)
           && !all.containsKey(id)
-          && !answers.without().contains(id)) {
+          && !answers.without().contains(id)
+          && !ask.isExcusedBy(all)
+          && ask.unlessAnswered().filter(answers.without()::contains).isEmpty()) {
         all.put(id, facts.said(id).orElseGet(() -> answer(ask)));
       }
     }

@@ -65,6 +65,7 @@ public record Lexicon(Map<?, ?> root) {
                   "Meetings, whether or not they take the case"));
       case "answers" -> answers(at, part);
       case "its answers" -> own(at, part);
+      case "other questions" -> otherQuestions(at);
       case "facts" -> all(at.contains(".not if") ? "appointment asks" : kind, "", n -> n, "");
       case "business" -> business(at);
       case "rules" -> rules();
@@ -158,6 +159,18 @@ public record Lexicon(Map<?, ?> root) {
     @Nullable Object fact =
         part.containsKey("fact") ? part.get("fact") : named ? null : Manuscript.last(at);
     return answersOf(fact == null ? part : part(keys(root, "facts"), fact));
+  }
+
+  /** The questions of the same form as the one at this path, without that one. */
+  private Stream<Pick> otherQuestions(String at) {
+    List<String> path = Grammar.steps(at);
+    Map<?, ?> questions = root;
+    for (String key : path.subList(0, path.lastIndexOf("asks") + 1)) {
+      questions = keys(questions, key);
+    }
+    return questions.entrySet().stream()
+        .filter(question -> path.contains("asks") && !at.endsWith("." + question.getKey()))
+        .map(question -> new Pick((String) question.getKey(), name(question), ""));
   }
 
   /** The coded answers of a question. */

@@ -1,7 +1,9 @@
 package org.candour.config.part;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,21 +29,36 @@ final class AskPart {
 
   /** The questions below {@code asks}; those for options may name only these. */
   List<Ask> asks(Section section, Set<String> options) {
-    return List.copyOf(section.each("asks", s -> ask(s, options)).values());
+    List<Reference> references = new ArrayList<>();
+    Map<String, Ask> asks = section.each("asks", s -> ask(s, options, references));
+    for (Reference reference : references) {
+      Set<String> others = new HashSet<>(asks.keySet());
+      others.remove(reference.from());
+      if (!others.contains(reference.to().text())) {
+        known.names().dangling("question", reference.to(), others);
+      }
+    }
+    return List.copyOf(asks.values());
   }
 
-  private Ask ask(Section section, Set<String> options) {
+  /** One question naming another, which is checked once all of them are read. */
+  private record Reference(String from, Node.Text to) {}
+
+  private Ask ask(Section section, Set<String> options, List<Reference> references) {
     Optional<Field> fact = section.has("name") ? Optional.empty() : known.fact(section.id());
     Field field = fact.orElseGet(() -> question(section));
     Optional<Rule> rule = known.rules().maybe(section);
     Optional<Criterion> when = new CriterionPart(known).maybe(section, "when");
+    Optional<Node.Text> alternative = section.maybe("unless answered");
+    alternative.ifPresent(id -> references.add(new Reference(section.id(), id)));
     return new Ask(
         field,
         rule,
         forOptions(section, options),
         when,
         mustBe(section, field),
-        each(section, field));
+        each(section, field),
+        alternative.map(Node.Text::text));
   }
 
   /** The fact of which each entry is to have one here: both take several. */

@@ -46,7 +46,16 @@ record Questions(Naming naming, List<Ask> asks, List<Option> options) {
     String each =
         ask.each().map(fact -> "; one entry for each of " + Naming.quoted(fact.label())).orElse("");
     return new PlainCondition(naming, ask.onlyWhen())
-        .beside(asked(ask.field()) + only + must + each);
+        .beside(asked(ask.field()) + only + must + each + alternative(ask));
+  }
+
+  private String alternative(Ask ask) {
+    return asks.stream()
+        .map(Ask::field)
+        .filter(other -> ask.unlessAnswered().filter(other.id()::equals).isPresent())
+        .map(other -> "; not needed if " + Naming.quoted(other.label()) + " is answered")
+        .findFirst()
+        .orElse("");
   }
 
   private String labels(Set<String> only) {

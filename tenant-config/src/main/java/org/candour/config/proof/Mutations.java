@@ -101,6 +101,7 @@ final class Mutations {
           "takes a reason",
           "held",
           "one for each",
+          "unless answered",
           "only who answered",
           "decides instead",
           "the rest stands",

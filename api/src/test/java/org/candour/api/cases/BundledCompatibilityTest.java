@@ -1,0 +1,247 @@
+package org.candour.api.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.api.json.BadInput;
+import org.candour.api.json.Form;
+import org.candour.casework.command.Command;
+import org.candour.config.Catalogue;
+import org.candour.criteria.Value;
+import org.candour.form.Ask;
+import org.candour.form.Field;
+import org.candour.form.FieldKind;
+import org.candour.framework.Framework;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.rule.Enforcement;
+import org.candour.tenancy.PartnershipId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** API clients send the ids of a framework, so those ids are as much a contract as the routes. */
+@DisplayName("The newest bundled framework, for a client of an earlier version")
+class BundledCompatibilityTest {
+  private static final Map<String, Framework> LOADED = new HashMap<>();
+
+  /** Ids that version 2 or 3 renamed or moved. The API translates them; see the tests below. */
+  private static final List<String> TRANSLATED =
+      List.of(
+          "dudley/child-rapid-review/care-death-notice",
+          "stockport/case-referral/chronologies/chronology/happened-on",
+          "stockport/case-referral/chronologies/chronology/recorded-in");
+
+  /**
+   * Answers that version 3 began to insist on, because the partnerships' documents do. This list is
+   * closed: a later question is optional, only warns, or has an older one as its alternative.
+   */
+  private static final List<String> COMPULSORY_SINCE_VERSION_3 =
+      List.of(
+          "dudley/case-file-audit/returns/audit-answers",
+          "dudley/case-file-audit/returns/urgent-concerns",
+          "dudley/case-file-audit/tool-sent/audit-questions",
+          "kent/rapid-review/decision/learning-spread",
+          "kent/practice-review/reviewer-commissioned/knows-research",
+          "kent/practice-review/reviewer-commissioned/knows-reviews",
+          "kent/practice-review/reviewer-commissioned/sees-complexity",
+          "kent/practice-review/reviewer-commissioned/tells-findings",
+          "kent/practice-review/reviewer-commissioned/without-hindsight",
+          "kent/rapid-review/reviewer-commissioned/knows-research",
+          "kent/rapid-review/reviewer-commissioned/knows-reviews",
+          "kent/rapid-review/reviewer-commissioned/sees-complexity",
+          "kent/rapid-review/reviewer-commissioned/tells-findings",
+          "kent/rapid-review/reviewer-commissioned/without-hindsight",
+          "mk-together/adult-rapid-review/action-plan/smart",
+          "mk-together/child-rapid-review/action-plan/smart",
+          "mk-together/domestic-homicide-rapid-review/action-plan/smart",
+          "mk-together/single-agency-learning/threshold-considered/of-value");
+
+  /** The service asks this where a framework asks an agency nothing. It is no part of the text. */
+  private static final String ADDED_BY_THE_SERVICE = "what-is-known";
+
+  @Test
+  void has_every_id_that_the_client_may_send() {
+    Set<String> missing = new TreeSet<>();
+    for (PartnershipId partnership : Catalogue.partnerships()) {
+      Set<String> current = ids(newest(partnership.value()));
+      for (int version = 1; version < Catalogue.newest(partnership); version++) {
+        boolean inText =
+            new String(Catalogue.text(partnership, version), StandardCharsets.UTF_8)
+                .contains(ADDED_BY_THE_SERVICE);
+        ids(load(partnership.value(), version)).stream()
+            .filter(id -> inText || !id.contains(ADDED_BY_THE_SERVICE))
+            .filter(id -> !current.contains(id))
+            .map(id -> id.replaceFirst(" takes .*", ""))
+            .forEach(missing::add);
+      }
+    }
+    assertThat(missing).containsExactlyInAnyOrderElementsOf(TRANSLATED);
+  }
+
+  @Test
+  void insists_on_no_answer_that_the_client_does_not_send() {
+    Set<String> unanswered = new TreeSet<>();
+    for (PartnershipId partnership : Catalogue.partnerships()) {
+      Map<String, List<Ask>> current = forms(newest(partnership.value()));
+      for (int version = 1; version < Catalogue.newest(partnership); version++) {
+        forms(load(partnership.value(), version))
+            .forEach(
+                (form, released) ->
+                    current.getOrDefault(form, List.of()).stream()
+                        .filter(ask -> isRefusedWithout(ask) && !isCovered(ask, released))
+                        .forEach(ask -> unanswered.add(form + "/" + ask.field().id())));
+      }
+    }
+    assertThat(unanswered).containsExactlyInAnyOrderElementsOf(COMPULSORY_SINCE_VERSION_3);
+  }
+
+  @Test
+  void takes_a_case_duty_under_the_review_that_it_was_once_a_step_of() throws IOException {
+    String request = "{'do': 'do-step', 'review': 'review-1', 'step': 'care-death-notice'}";
+
+    assertThat(read(request, newest("dudley")).review()).isEqualTo(ReviewType.OF_CASE);
+    assertThat(read(request, load("dudley", 1)).review()).isEqualTo("review-1");
+  }
+
+  @Test
+  void takes_the_columns_of_a_chronology_by_their_former_ids() throws IOException {
+    Framework stockport = newest("stockport");
+    String former = "'happened-on': '2026-01-14', 'event': 'A visit', 'recorded-in': 'Diary'";
+    String current = "'day': '2026-01-14', 'event': 'A visit', 'source': 'Diary'";
+
+    assertThat(chronology(former, stockport)).isEqualTo(chronology(current, stockport));
+    assertThatThrownBy(() -> chronology(current + ", 'happened-on': '2026-01-15'", stockport))
+        .as("one of two dates is never dropped silently")
+        .isInstanceOf(BadInput.class);
+  }
+
+  private static Map<String, Value> chronology(String row, Framework framework) throws IOException {
+    return read(
+            "{'do': 'do-step', 'review': 'review-1', 'step': 'chronologies',"
+                + " 'answers': {'chronology': [{"
+                + row
+                + "}]}}",
+            framework)
+        .answers();
+  }
+
+  private static Command.DoStep read(String json, Framework framework) throws IOException {
+    Form form = Form.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
+    Command.OnCase command = CaseForms.read(form, framework);
+    form.done();
+    return (Command.DoStep) command;
+  }
+
+  private static boolean isRefusedWithout(Ask ask) {
+    return ask.rule()
+        .filter(
+            rule ->
+                rule.level() == Enforcement.REFUSE
+                    || rule.level() == Enforcement.REFUSE_UNLESS_REASON)
+        .isPresent();
+  }
+
+  /** Whether the released form made clients answer this question or its alternative. */
+  private static boolean isCovered(Ask ask, List<Ask> released) {
+    return released.stream()
+        .filter(old -> old.rule().isPresent())
+        .map(old -> old.field().id())
+        .anyMatch(
+            id ->
+                id.equals(ask.field().id()) || ask.unlessAnswered().filter(id::equals).isPresent());
+  }
+
+  /** The questions of every referral and step, by its path. */
+  private static Map<String, List<Ask>> forms(Framework framework) {
+    Map<String, List<Ask>> forms = new LinkedHashMap<>();
+    for (ReviewType type : framework.pathways()) {
+      String path = framework.partnership().value() + "/" + type.id();
+      forms.put(path + "/referral", type.referral().asks());
+      type.steps().forEach(step -> forms.put(path + "/" + step.id(), step.asks()));
+    }
+    return forms;
+  }
+
+  /** The path of everything that a request can name. */
+  private static Set<String> ids(Framework framework) {
+    Set<String> ids = new TreeSet<>();
+    String root = framework.partnership().value() + "/";
+    framework.agencies().keySet().forEach(id -> ids.add(root + "agencies/" + id));
+    framework.posts().keySet().forEach(id -> ids.add(root + "posts/" + id));
+    framework.duties().keySet().forEach(id -> ids.add(root + "duties/" + id));
+    framework.occasions().keySet().forEach(id -> ids.add(root + "occasions/" + id));
+    framework.papers().keySet().forEach(id -> ids.add(root + "papers/" + id));
+    framework.rules().keySet().forEach(id -> ids.add(root + "rules/" + id));
+    framework
+        .ladders()
+        .forEach(
+            (id, ladder) -> {
+              for (int rung = 1; rung <= ladder.rungs().size(); rung++) {
+                ids.add(root + "ladders/" + id + "/" + rung);
+              }
+            });
+    framework
+        .bodies()
+        .forEach(
+            (id, constitution) ->
+                constitution
+                    .body()
+                    .seats()
+                    .forEach(seat -> ids.add(root + "bodies/" + id + "/" + seat.id())));
+    framework.facts().values().forEach(fact -> addField(root + "facts", fact, ids));
+    framework.appointmentAsks().values().forEach(ask -> addField(root + "appointments", ask, ids));
+    forms(framework)
+        .forEach(
+            (form, asks) -> {
+              ids.add(form);
+              asks.forEach(ask -> addField(form, ask.field(), ids));
+            });
+    for (ReviewType type : framework.pathways()) {
+      for (Step step : type.steps()) {
+        outcomes(step)
+            .forEach(outcome -> ids.add(root + type.id() + "/" + step.id() + "=" + outcome));
+      }
+    }
+    return ids;
+  }
+
+  private static List<String> outcomes(Step step) {
+    if (step instanceof Step.Obligation duty) {
+      return duty.answers().stream().map(answer -> "answer " + answer.id()).toList();
+    }
+    if (step instanceof Step.Decision decision) {
+      return decision.options().stream().map(option -> "option " + option.id()).toList();
+    }
+    return ((Step.Endorsement) step)
+        .outcomes().stream().map(outcome -> "outcome " + outcome.id()).toList();
+  }
+
+  private static void addField(String parent, Field field, Set<String> ids) {
+    String path = parent + "/" + field.id();
+    // Both kinds are sent as a list of rows.
+    FieldKind kind = field.kind() == FieldKind.CHRONOLOGY ? FieldKind.GROUP : field.kind();
+    ids.add(path + " takes " + kind);
+    field.none().ifPresent(none -> ids.add(path + "=none"));
+    field.options().forEach(option -> ids.add(path + "=" + option.id()));
+    field.parts().forEach(part -> addField(path, part.field(), ids));
+  }
+
+  private static Framework newest(String partnership) {
+    return load(partnership, Catalogue.newest(new PartnershipId(partnership)));
+  }
+
+  private static Framework load(String partnership, int version) {
+    return LOADED.computeIfAbsent(
+        partnership + version, key -> Catalogue.framework(new PartnershipId(partnership), version));
+  }
+}

@@ -1,0 +1,1163 @@
+# What Dudley's framework has to come to. Each example names the rules it speaks for. People are called as their post, as
+# their agency, or as body/seat; whatever an example does not speak of is done as it should be.
+
+partnership: dudley
+
+examples:
+
+# Bodies
+
+  who-is-appointed:
+    name: A partner's place is for its own people, and only the meeting and the SAR Panel know deputies
+    rules: [DU-A-01, DU-A-03, DU-A-04, DU-A-05, DU-A-07]
+    rows:
+      - { when: { appoint: ann, agency: housing, seat: police, body: rapid-review-meeting }, then: { refused: [DU-A-01] } }
+      - { when: { appoint: ann, agency: west-midlands-police, deputy for: police, body: rapid-review-meeting } }
+      - { when: { appoint: ann, agency: housing, deputy for: members, body: sar-panel } }
+      - { when: { appoint: ann, agency: housing, deputy for: members, body: adults-board }, then: { refused: [DU-A-03] } }
+      - { when: { appoint: ann, agency: housing, deputy for: members, body: sar-committee }, then: { refused: [DU-A-04] } }
+      - { when: { appoint: ann, agency: housing, deputy for: members, body: dspp-executive }, then: { refused: [DU-A-05] } }
+      - { when: { appoint: ann, agency: housing, deputy for: members, body: quality-assurance-group }, then: { refused: [DU-A-07] } }
+
+  seats:
+    name: Three places for each safeguarding partner at the Rapid Review meeting, with deputies, and others without a vote
+    rules: [DU-A-06]
+    then:
+      seats:
+        rapid-review-meeting: [local-authority x3 deputy, health x3 deputy, police x3 deputy, others x20 no vote]
+        sar-panel: [members x20 deputy]
+        sar-committee: [members x20]
+        adults-board: [members x30]
+        childrens-group: [members x30]
+        dspp-executive: [members x20]
+        quality-assurance-group: [members x20]
+        learning-group: [members x20]
+
+  quorum-of-the-rapid-review:
+    name: The Rapid Review meeting is quorate with one each of health, the police and the council, and never without one of them
+    rules: [DU-C-01]
+    rows:
+      - { when: { meet: rapid-review-meeting, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { quorum: quorate, missing: none, vote: not set, chair: not set } }
+      - { when: { meet: rapid-review-meeting, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }, then: { quorum: not quorate, missing: [the health partner] } }
+      - { when: { meet: rapid-review-meeting, present: [rapid-review-meeting/health, rapid-review-meeting/police, rapid-review-meeting/others] }, then: { quorum: not quorate, missing: [the local authority] } }
+      - { when: { meet: rapid-review-meeting, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health] }, then: { quorum: not quorate, missing: [the police] } }
+      - { when: { meet: rapid-review-meeting, present: { rapid-review-meeting/local-authority: remote, rapid-review-meeting/health: remote, rapid-review-meeting/police: remote } }, then: { quorum: quorate } }
+      - { when: { meet: rapid-review-meeting, present: { rapid-review-meeting/local-authority: in the room, rapid-review-meeting/health: invited, rapid-review-meeting/police: in the room } }, then: { quorum: not quorate, missing: [the health partner] } }
+      - { when: { meet: rapid-review-meeting, present: { rapid-review-meeting/local-authority: in the room, rapid-review-meeting/health/deputy: deputy, rapid-review-meeting/police: in the room } }, then: { quorum: quorate } }
+
+  who-chairs:
+    name: The SAR Panel and the Quality Assurance and Performance Sub Group have chairs, and the other bodies' chairs and quorums are not set
+    rules: [DU-B-01]
+    rows:
+      - { when: { meet: sar-panel, present: [sar-panel/members] }, then: { chair: [sar-panel-chair], quorum: not set, vote: not set } }
+      - { when: { meet: quality-assurance-group, present: [quality-assurance-group/members] }, then: { chair: [quality-assurance-chair], quorum: not set, vote: not set } }
+      - { when: { meet: sar-committee, present: [sar-committee/members] }, then: { chair: not set, quorum: not set, vote: not set } }
+      - { when: { meet: adults-board, present: [adults-board/members] }, then: { chair: not set, quorum: not set, vote: not set } }
+      - { when: { meet: childrens-group, present: [childrens-group/members] }, then: { chair: not set, quorum: not set, vote: not set } }
+      - { when: { meet: dspp-executive, present: [dspp-executive/members] }, then: { chair: not set, quorum: not set, vote: not set } }
+      - { when: { meet: learning-group, present: [learning-group/members] }, then: { chair: not set, quorum: not set, vote: not set } }
+
+# A child's case: the tests and the referral
+
+  serious-incident:
+    name: A child under 18 died or was seriously harmed, and abuse or neglect is known or suspected
+    rules: [DU-E-01]
+    review: child-rapid-review
+    facts: { born: 2008-03-02, incident-on: 2026-03-01, abuse: suspected, died: no, seriously-harmed: yes }
+    rows:
+      - { name: Seriously harmed the day before the 18th birthday, then: { tests: { DU-E-01: yes } } }
+      - { name: On the 18th birthday it is no child, facts: { incident-on: 2026-03-02 }, then: { tests: { DU-E-01: no } } }
+      - { facts: { abuse: known }, then: { tests: { DU-E-01: yes } } }
+      - { name: No abuse or neglect is suspected, facts: { abuse: neither }, then: { tests: { DU-E-01: no } } }
+      - { facts: { abuse: not known }, then: { tests: { DU-E-01: not known } } }
+      - { facts: { died: yes, seriously-harmed: no }, then: { tests: { DU-E-01: yes } } }
+      - { name: Neither died nor seriously harmed, facts: { seriously-harmed: no }, then: { tests: { DU-E-01: no } } }
+
+  death-in-care:
+    name: The death of a looked-after child counts with or without abuse
+    rules: [DU-E-03]
+    review: child-rapid-review
+    facts: { died: yes, looked-after: yes, abuse: neither }
+    rows:
+      - { then: { tests: { DU-E-03: yes } } }
+      - { facts: { looked-after: no }, then: { tests: { DU-E-03: no } } }
+      - { facts: { died: no }, then: { tests: { DU-E-03: no } } }
+
+  child-referred:
+    name: A child's case is referred on Monday 2 March 2026, and the council had known since Friday
+    rules: [DU-E-04, DU-G-01, DU-H-01, DU-H-02, DU-H-04]
+    review: child-rapid-review
+    facts: { born: 2015-06-01, incident-on: 2026-02-26, council-aware: 2026-02-27, abuse: suspected, died: no, seriously-harmed: yes, looked-after: no }
+    when: { at: 2026-03-02, by: west-midlands-police, refer: child-rapid-review }
+    then:
+      due: { DU-H-01: 2026-03-20, DU-H-02: 2026-03-04, DU-H-03: not running, DU-H-04: 2026-03-11 to 2026-03-19, DU-H-05: 2026-03-20 }
+      steps: { national-notification: open, care-death-notice: not asked, scoping-sent: open, rapid-review: waits, template-to-panel: waits, national-panel: waits, reviewer-commissioned: waits }
+
+  what-the-form-holds:
+    name: A referral says why, and that the organisation's safeguarding lead agrees
+    rules: [DU-F-01, DU-F-02]
+    review: child-rapid-review
+    rows:
+      - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, without: why-refer }, then: { refused: [DU-F-02] } }
+      - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, without: safeguarding-lead }, then: { refused: [DU-F-01] } }
+      - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, without: lead-agrees }, then: { refused: [DU-F-01] } }
+      - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, answers: { lead-agrees: no } }, then: { refused: [DU-F-01] } }
+      - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review } }
+
+  who-refers-a-child:
+    name: Any organisation of the partnership may refer, and nobody from outside it
+    rules: [DU-F-02]
+    review: child-rapid-review
+    rows:
+      - { when: { at: 2026-03-02, by: voluntary-sector, refer: child-rapid-review } }
+      - { when: { at: 2026-03-02, by: neighbour, agency: housing, refer: child-rapid-review }, then: { refused: [DU-F-02, authority] } }
+
+  what-is-notified:
+    name: The national Panel is told where abuse is known or suspected, and a death in care is told in any case
+    rules: [DU-E-02, DU-E-03, DU-K-01, DU-K-02]
+    review: child-rapid-review
+    facts: { died: no, seriously-harmed: yes, looked-after: no }
+    rows:
+      - { name: A child who was not harmed, facts: { abuse: known, seriously-harmed: no }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: not asked } } }
+      - { facts: { abuse: known, died: yes, seriously-harmed: no }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: open } } }
+      - { facts: { abuse: suspected }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: open, care-death-notice: not asked } } }
+      - { facts: { abuse: known }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: open } } }
+      - { facts: { abuse: neither }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: not asked } } }
+      - { when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: waits } } }
+      - { facts: { abuse: neither, died: yes, looked-after: yes }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: not asked, care-death-notice: open }, tells: { care-death-notice: [Secretary of State for Education, Ofsted], national-notification: [Child Safeguarding Practice Review Panel] } } }
+      - { facts: { abuse: neither, died: yes }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { care-death-notice: not asked } } }
+      - { facts: { abuse: neither, looked-after: yes }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { care-death-notice: not asked } } }
+
+  who-notifies:
+    name: The local authority notifies, and the police do not do it for it
+    rules: [DU-E-02]
+    from: child-referred
+    rows:
+      - { when: { by: west-midlands-police, do: national-notification }, then: { refused: [DU-E-02] } }
+      - { when: { by: dudley-council, do: national-notification }, then: { steps: { national-notification: met } } }
+
+# A child's case: scoping
+
+  scoping-sent:
+    name: Scoping goes out on the second working day, and returns are due five working days after it
+    rules: [DU-H-02, DU-H-03]
+    from: child-referred
+    when: { at: 2026-03-04, do: scoping-sent }
+    then:
+      due: { DU-H-03: 2026-03-11 }
+      marked: { late: none }
+      steps: { scoping-sent: met, meeting-date-set: open, pack-shared: open, rapid-review: open }
+
+  scoping-letter:
+    name: The letter asks every agency to secure its records, and is late on the third day
+    rules: [DU-H-02, DU-L-04, DU-L-09]
+    from: child-referred
+    rows:
+      - { when: { at: 2026-03-04, do: scoping-sent, answers: { records-clause: no } }, then: { refused: [DU-L-04] } }
+      - { when: { at: 2026-03-04, do: scoping-sent, without: records-clause }, then: { refused: [DU-L-04] } }
+      - { when: { at: 2026-03-05, do: scoping-sent }, then: { marked: { late: [DU-H-02] } } }
+      - { when: { at: 2026-03-04, do: scoping-sent, answers: { letter-outline: no } }, then: { marked: { note: [DU-L-09] } } }
+      - { when: { at: 2026-03-04, do: scoping-sent, without: letter-outline }, then: { marked: { note: [DU-L-09] } } }
+
+  before-scoping:
+    name: What comes after scoping takes a reason to be done sooner, and nothing is decided before it
+    rules: [DU-G-01]
+    from: child-referred
+    given: [{ involve: [housing] }]
+    rows:
+      - { when: { do: meeting-date-set }, then: { refused: [DU-D-03] } }
+      - { when: { do: pack-shared }, then: { refused: [DU-M-01] } }
+      - { when: { by: housing, do: scoping-returned, answer: return }, then: { refused: [DU-L-01] } }
+      - { when: { at: 2026-03-12, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { refused: [DU-I-01] } }
+      - { name: Not with a reason either, when: { at: 2026-03-12, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], why: There is no time to wait. }, then: { refused: [DU-I-01] } }
+
+  returns:
+    name: An agency returns its template, or says that it holds nothing or was not involved
+    rules: [DU-H-03, DU-L-01, DU-L-02, DU-L-03]
+    from: scoping-sent
+    given: [{ involve: [housing, education] }]
+    rows:
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return }, then: { steps: { scoping-returned: open }, marked: { late: none, note: none } } }
+      - { when: { at: 2026-03-12, by: housing, do: scoping-returned, answer: return }, then: { marked: { late: [DU-H-03] } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: nothing-held, without: [basic-facts, involvement, records-secured, records-keeper] }, then: { marked: { note: none } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: not-involved }, then: { steps: { scoping-returned: open } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: basic-facts }, then: { marked: { note: [DU-L-02] } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: involvement }, then: { marked: { note: [DU-L-02] } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-secured }, then: { marked: { note: [DU-L-03] } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-keeper }, then: { marked: { note: [DU-L-03] } } }
+
+  pack:
+    name: A pack without one of its three kinds of document is noted
+    rules: [DU-M-01]
+    from: scoping-sent
+    rows:
+      - { when: { do: pack-shared }, then: { marked: { note: none }, tells: { pack-shared: [Rapid Review meeting] } } }
+      - { when: { do: pack-shared, answers: { referral-form: no } }, then: { marked: { note: [DU-M-01] } } }
+      - { when: { do: pack-shared, answers: { notification: no } }, then: { marked: { note: [DU-M-01] } } }
+      - { when: { do: pack-shared, answers: { returns: no } }, then: { marked: { note: [DU-M-01] } } }
+
+# A child's case: the Rapid Review
+
+  when-the-meeting-is:
+    name: The meeting is from the 7th to the 13th working day, or there is a reason
+    rules: [DU-H-04]
+    from: scoping-sent
+    rows:
+      - { name: The 6th working day is too early, when: { plan: rapid-review, for: 2026-03-10 }, then: { refused: [DU-H-04] } }
+      - { name: The 6th working day with a reason, when: { plan: rapid-review, for: 2026-03-10, why: The child is in danger. }, then: { marked: { overridden: [DU-H-04] } } }
+      - { name: The 7th working day, when: { plan: rapid-review, for: 2026-03-11 } }
+      - { name: The 13th working day, when: { plan: rapid-review, for: 2026-03-19 } }
+      - { name: The 14th working day is too late, when: { plan: rapid-review, for: 2026-03-20 }, then: { refused: [DU-H-04] } }
+      - { name: Held on the 6th working day, when: { at: 2026-03-10, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { refused: [DU-H-04] } }
+      - { name: Held on the 14th working day it is late and counts, when: { at: 2026-03-20, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { marked: { late: [DU-H-04] }, steps: { rapid-review: met } } }
+
+  aware-long-before:
+    name: Fifteen working days from becoming aware end before the meeting's own window where the referral came late
+    rules: [DU-H-01]
+    review: child-rapid-review
+    facts: { council-aware: 2026-02-20, abuse: known, died: no, looked-after: no }
+    given: [{ at: 2026-03-02, refer: child-rapid-review }, { at: 2026-03-03, do: scoping-sent }]
+    rows:
+      - { then: { due: { DU-H-01: 2026-03-13, DU-H-04: 2026-03-11 to 2026-03-19, DU-H-05: 2026-03-13 } } }
+      - { when: { plan: rapid-review, for: 2026-03-16 }, then: { marked: { note: [DU-H-01] } } }
+
+  meeting-day:
+    name: The tenth day after the referral
+    from: scoping-sent
+    given: [{ at: 2026-03-12, do: pack-shared }]
+    then: { options: { rapid-review: [cspr, alternative, none] }, steps: { rapid-review: open } }
+
+  outcome-of-the-rapid-review:
+    name: The meeting decides on a practice review, an alternative or none, and nobody decides for it
+    rules: [DU-I-01]
+    from: meeting-day
+    rows:
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { rapid-review: met, fuller-information: waits, reviewer-commissioned: waits } } }
+      - { when: { decide: rapid-review, option: alternative, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: waits, reviewer-commissioned: not asked, method-agreed: not asked } } }
+      - { when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: not asked, reviewer-commissioned: not asked, national-panel: waits } } }
+      - { when: { decide: rapid-review, option: cspr, by: partnership-chair }, then: { refused: [DU-I-01] } }
+      - { name: Two from the council and two from the police without health decide nothing, when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }, then: { refused: [DU-C-01] } }
+
+  without-a-quorum:
+    name: Without health an outcome cannot be recorded
+    rules: [DU-C-01]
+    from: meeting-day
+    when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }
+    then: { refused: [DU-C-01], says: the health partner }
+
+  record-of-the-meeting:
+    name: The record holds the facts, immediate action, what could improve and the decision, on a template agreed at the meeting
+    rules: [DU-G-03, DU-G-04, DU-E-10]
+    from: meeting-day
+    rows:
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: facts-reviewed }, then: { refused: [DU-G-03] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-action }, then: { refused: [DU-G-03] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: improvement-potential }, then: { refused: [DU-G-03] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-danger }, then: { refused: [DU-E-10] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes } } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: template-agreed }, then: { refused: [DU-G-04] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { template-agreed: no } }, then: { refused: [DU-G-04] } }
+
+  alternative-considered:
+    name: Without a practice review it is answered whether an alternative fits
+    rules: [DU-E-08, DU-I-12]
+    from: meeting-day
+    rows:
+      - { when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: alternative-considered }, then: { refused: [DU-E-08] } }
+      - { when: { decide: rapid-review, option: alternative, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: alternative-considered }, then: { refused: [DU-E-08] } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: alternative-considered } }
+
+# A child's case: after the Rapid Review
+
+  practice-review:
+    name: The meeting decides on a practice review on 12 March
+    rules: [DU-H-05]
+    from: meeting-day
+    when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }
+    then:
+      due: { DU-H-05: 2026-03-16 }
+      tells: { template-to-panel: [Child Safeguarding Practice Review Panel], others-informed: [the agencies involved, the agency that referred] }
+      steps: { template-to-panel: open, independent-chair: open, national-panel: waits, reviewer-commissioned: waits }
+
+  on-the-last-day:
+    name: After a meeting on the 13th working day, awareness governs what goes to the national Panel
+    rules: [DU-H-05]
+    from: scoping-sent
+    given: [{ at: 2026-03-19, do: pack-shared }]
+    when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }
+    then: { due: { DU-H-05: 2026-03-20 }, marked: { late: none } }
+
+  template:
+    name: The partners send the template within two working days, and not before there is an outcome
+    rules: [DU-H-05]
+    from: practice-review
+    rows:
+      - { when: { at: 2026-03-16, do: template-to-panel }, then: { marked: { late: none }, steps: { national-panel: open } } }
+      - { when: { at: 2026-03-17, do: template-to-panel }, then: { marked: { late: [DU-H-05] } } }
+      - { when: { at: 2026-03-16, by: housing, do: template-to-panel }, then: { refused: [DU-K-03] } }
+
+  nothing-to-send-yet:
+    name: Without an outcome nothing is sent, and telling others takes a reason
+    rules: [DU-G-01]
+    from: meeting-day
+    rows:
+      - { when: { do: template-to-panel }, then: { refused: [DU-K-03] } }
+      - { name: Not with a reason either, when: { do: template-to-panel, why: There is no time to wait. }, then: { refused: [DU-K-03] } }
+      - { when: { do: others-informed }, then: { refused: [DU-K-04] } }
+      - { when: { do: fuller-information }, then: { refused: [DU-G-05] } }
+
+  independent-chair:
+    name: The Independent Chair is asked, and holds nothing up
+    from: practice-review
+    rows:
+      - { when: { endorse: independent-chair, outcome: endorses, answers: { comment: The scope is right. } }, then: { steps: { rapid-review: met } } }
+      - { when: { endorse: independent-chair, outcome: does-not-endorse }, then: { steps: { rapid-review: met, template-to-panel: open } } }
+      - { when: { endorse: independent-chair, outcome: endorses, by: dudley-council }, then: { refused: [DU-B-02] } }
+
+  template-sent:
+    name: The national Panel has the template
+    from: practice-review
+    when: { at: 2026-03-16, do: template-to-panel }
+
+  national-panel:
+    name: Commissioning waits for the national Panel, or for a reason
+    rules: [DU-I-02]
+    from: template-sent
+    rows:
+      - { when: { do: reviewer-commissioned }, then: { refused: [DU-I-02] } }
+      - { when: { do: reviewer-commissioned, why: The decision to review is the partners' own in law. }, then: { marked: { overridden: [DU-I-02] } } }
+      - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { reviewer-commissioned: open, fuller-information: open, method-agreed: waits } } }
+      - { name: "Once it is accepted as complete it ends, and only others are told", when: { endorse: national-panel, outcome: accepts-as-complete }, then: { steps: { rapid-review: met, reviewer-commissioned: not asked, fuller-information: not asked, meeting-date-set: not asked, others-informed: open } } }
+      - { when: { endorse: national-panel, outcome: does-not-endorse }, then: { steps: { rapid-review: returned } } }
+
+  no-answer-before-the-template:
+    name: The national Panel answers what it has been sent
+    rules: [DU-I-02]
+    from: practice-review
+    when: { endorse: national-panel, outcome: endorses }
+    then: { refused: [DU-I-02] }
+
+  alternative-commissions-nobody:
+    name: An alternative review that the national Panel endorses commissions no reviewer
+    rules: [DU-I-02]
+    from: meeting-day
+    given:
+      - { decide: rapid-review, option: alternative, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }
+      - { do: template-to-panel }
+    when: { endorse: national-panel, outcome: endorses }
+    then: { steps: { reviewer-commissioned: not asked } }
+
+  method:
+    name: The partners agree the method with the reviewer, once there is one
+    from: template-sent
+    given: [{ endorse: national-panel, outcome: endorses }]
+    rows:
+      - { when: { do: method-agreed }, then: { refused: [DU-G-06] } }
+      - { name: Not with a reason either, when: { do: method-agreed, why: There is no time to wait. }, then: { refused: [DU-G-06] } }
+      - { when: { do: reviewer-commissioned }, then: { steps: { method-agreed: open } } }
+
+# An adult's case: the tests and the referral
+
+  duty-after-a-death:
+    name: An adult's death is reviewed where abuse or neglect lay behind it and agencies could have worked together better
+    rules: [DU-E-05]
+    review: safeguarding-adult-review
+    facts: { born: 2008-02-26, incident-on: 2026-02-26, in-area: yes, adult-died: yes, adult-abuse: suspected, working-concern: yes }
+    rows:
+      - { name: Died on the 18th birthday, then: { tests: { DU-E-05: yes } } }
+      - { name: Died at 17, facts: { incident-on: 2026-02-25 }, then: { tests: { DU-E-05: no } } }
+      - { facts: { adult-abuse: known }, then: { tests: { DU-E-05: yes } } }
+      - { facts: { adult-abuse: neither }, then: { tests: { DU-E-05: no } } }
+      - { facts: { working-concern: no }, then: { tests: { DU-E-05: no } } }
+      - { facts: { working-concern: not known }, then: { tests: { DU-E-05: not known } } }
+      - { facts: { in-area: no }, then: { tests: { DU-E-05: no } } }
+      - { facts: { adult-died: no }, then: { tests: { DU-E-05: no } } }
+
+  duty-to-the-living:
+    name: Serious abuse or neglect of an adult who is alive is reviewed, whatever is thought of the work together
+    rules: [DU-E-06]
+    review: safeguarding-adult-review
+    facts: { born: 2008-02-26, incident-on: 2026-02-26, in-area: yes, adult-died: no, adult-abuse: suspected, adult-abuse-serious: yes, working-concern: no }
+    rows:
+      - { name: Suffered on the 18th birthday, then: { tests: { DU-E-06: yes, DU-E-05: no } } }
+      - { name: Suffered at 17, facts: { incident-on: 2026-02-25 }, then: { tests: { DU-E-06: no } } }
+      - { facts: { adult-abuse: known }, then: { tests: { DU-E-06: yes } } }
+      - { facts: { adult-abuse: neither }, then: { tests: { DU-E-06: no } } }
+      - { facts: { adult-abuse-serious: no }, then: { tests: { DU-E-06: no } } }
+      - { facts: { in-area: no }, then: { tests: { DU-E-06: no } } }
+      - { facts: { adult-died: yes }, then: { tests: { DU-E-06: no } } }
+
+  adult-referred:
+    name: An adult's case is referred on Monday 2 March 2026
+    rules: [DU-G-02, DU-H-08]
+    review: safeguarding-adult-review
+    facts: { born: 1950-01-01, incident-on: 2026-02-20, in-area: yes, adult-died: yes, adult-abuse: suspected, care-needs: yes, working-concern: yes }
+    when: { at: 2026-03-02, by: mental-health, refer: safeguarding-adult-review }
+    then:
+      marked: { note: none }
+      due: { DU-H-08: "2026-04-13, 2026-04-27", DU-H-09: not running, DU-H-10: not running }
+      steps: { screening: open, panel-chair-screening: waits, scoping-sign-off: waits, scoping-sent: waits, scoping-returned: waits, sar-recommendation: waits, sar-decision: waits }
+
+  the-public-goes-to-the-worker:
+    name: A member of the public cannot refer, and the worker does it for them
+    rules: [DU-F-03]
+    review: safeguarding-adult-review
+    rows:
+      - { when: { at: 2026-03-02, by: neighbour, agency: housing, refer: safeguarding-adult-review }, then: { refused: [DU-F-03, authority] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { raised-by: member-of-public } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { raised-by: professional } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: raised-by }, then: { refused: [DU-F-03] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: evidence }, then: { refused: [DU-F-03] } }
+
+  talked-over-and-authorised:
+    name: A referral was talked over with the safeguarding lead, and that lead or a senior manager authorised it
+    rules: [DU-F-04, DU-F-06]
+    review: safeguarding-adult-review
+    rows:
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: lead-consulted }, then: { refused: [DU-F-04] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: lead-consulted-on }, then: { refused: [DU-F-04] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { authorised-by: safeguarding-lead } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { authorised-by: senior-manager } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { authorised-by: nobody } }, then: { refused: [DU-F-06] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: authorised-by }, then: { refused: [DU-F-06] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: authoriser }, then: { refused: [DU-F-06] } }
+
+  sent-securely:
+    name: A referral comes through the service or by secure e-mail, and in no other way
+    rules: [DU-F-09]
+    review: safeguarding-adult-review
+    rows:
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { sent-how: service } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { sent-how: secure-mail } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { sent-how: other } }, then: { refused: [DU-F-09] } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: sent-how }, then: { refused: [DU-F-09] } }
+
+  asked-and-only-warned:
+    name: An adult without care needs, or a case without concern about joint work, is warned of and not turned away
+    rules: [DU-E-05, DU-E-06]
+    review: safeguarding-adult-review
+    rows:
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { care-needs: no } }, then: { marked: { note: [DU-E-05] } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: care-needs }, then: { marked: { note: [DU-E-05] } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { working-concern: no } }, then: { marked: { note: [DU-E-06] } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: working-concern }, then: { marked: { note: [DU-E-06] } } }
+
+# An adult's case: intake and scoping
+
+  incomplete:
+    name: An incomplete referral goes back to its sender with what is missing
+    rules: [DU-F-08]
+    from: adult-referred
+    rows:
+      - { when: { decide: screening, option: incomplete }, then: { steps: { returned-to-sender: open, panel-chair-screening: not asked, scoping-sign-off: not asked, scoping-sent: not asked }, tells: { returned-to-sender: [the agency that referred] } } }
+      - { when: { decide: screening, option: incomplete, without: missing-parts }, then: { refused: [DU-F-08] } }
+      - { when: { decide: screening, option: complete, without: missing-parts }, then: { steps: { returned-to-sender: not asked, panel-chair-screening: open } } }
+
+  screened:
+    name: The Business Manager found the referral complete
+    from: adult-referred
+    when: { at: 2026-03-03, decide: screening, option: complete }
+    then: { options: { screening: [complete, incomplete], scoping-sign-off: [agreed, not-agreed] } }
+
+  two-screen:
+    name: The Business Manager and the panel's chair both screen a referral
+    rules: [DU-B-01]
+    from: screened
+    rows:
+      - { when: { decide: scoping-sign-off, option: agreed }, then: { refused: [DU-F-07] } }
+      - { when: { endorse: panel-chair-screening, outcome: agrees, by: business-manager }, then: { refused: [DU-B-01] } }
+      - { when: { endorse: panel-chair-screening, outcome: agrees }, then: { steps: { scoping-sign-off: open } } }
+      - { when: { endorse: panel-chair-screening, outcome: sends-back }, then: { steps: { screening: returned, scoping-sign-off: waits } } }
+
+  first-screening-first:
+    name: The panel's chair screens after the Business Manager
+    rules: [DU-B-01]
+    from: adult-referred
+    when: { endorse: panel-chair-screening, outcome: agrees }
+    then: { refused: [DU-B-01] }
+
+  signed-off-for-scoping:
+    name: Scoping goes out once the Independent Chair has signed the referral off
+    rules: [DU-F-07]
+    from: screened
+    given: [{ endorse: panel-chair-screening, outcome: agrees }]
+    rows:
+      - { when: { do: scoping-sent }, then: { refused: [DU-F-07] } }
+      - { when: { decide: scoping-sign-off, option: agreed, by: business-manager }, then: { refused: [DU-F-07] } }
+      - { when: { decide: scoping-sign-off, option: agreed }, then: { steps: { scoping-sent: open } } }
+      - { when: { decide: scoping-sign-off, option: not-agreed }, then: { steps: { scoping-sent: not asked, sar-recommendation: not asked, sar-decision: not asked } } }
+
+  who-screens:
+    name: Nobody screens for the Business Manager
+    rules: [DU-F-07]
+    from: adult-referred
+    when: { decide: screening, option: complete, by: sar-panel-chair }
+    then: { refused: [DU-F-07] }
+
+  scoping-out:
+    name: Scoping is asked for on Monday 9 March
+    rules: [DU-H-09]
+    from: adult-referred
+    given: [{ at: 2026-03-09, reach: scoping-sent }]
+    when: { do: scoping-sent }
+    then: { due: { DU-H-09: 2026-04-08 }, steps: { scoping-returned: open, sar-recommendation: open } }
+
+  scoping-in:
+    name: Each agency returns its scoping, or says that it holds nothing or was not involved
+    rules: [DU-H-09, DU-L-06]
+    from: scoping-out
+    given: [{ involve: [housing, education] }]
+    rows:
+      - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: return }, then: { marked: { late: none } } }
+      - { when: { at: 2026-04-09, by: housing, do: scoping-returned, answer: nothing-held }, then: { marked: { late: [DU-H-09] } } }
+      - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: not-involved }, then: { marked: { late: none } } }
+
+  no-scoping-before-it-is-asked-for:
+    name: Nothing is returned or recommended before scoping was asked for
+    rules: [DU-G-02]
+    from: screened
+    given: [{ involve: [housing] }]
+    rows:
+      - { when: { by: housing, do: scoping-returned, answer: return }, then: { refused: [DU-L-06] } }
+      - { name: Not with a reason either, when: { by: housing, do: scoping-returned, answer: return, why: There is no time to wait. }, then: { refused: [DU-L-06] } }
+      - { when: { decide: sar-recommendation, option: sar, present: [sar-panel/members] }, then: { refused: [DU-I-04] } }
+
+# An adult's case: recommendation and decision
+
+  panel-recommends:
+    name: The panel recommends with its reasons, under its chair, and the case waits for the Independent Chair
+    rules: [DU-I-04, DU-I-05]
+    from: scoping-out
+    given: [{ at: 2026-04-10, involve: [housing] }]
+    rows:
+      - { when: { decide: sar-recommendation, option: sar, present: [sar-panel/members] }, then: { steps: { sar-recommendation: met, sar-decision: open }, options: { sar-recommendation: [sar, discretionary-sar, other-steps, no-review], sar-decision: [sar, discretionary-sar, other-steps, no-review] } } }
+      - { when: { decide: sar-recommendation, option: discretionary-sar, present: [sar-panel/members] } }
+      - { when: { decide: sar-recommendation, option: other-steps, present: [sar-panel/members] } }
+      - { when: { decide: sar-recommendation, option: no-review, present: [sar-panel/members] } }
+      - { when: { decide: sar-recommendation, option: sar, present: [sar-panel/members], without: reasons }, then: { refused: [DU-I-04] } }
+      - { when: { decide: sar-recommendation, option: sar, by: partnership-chair }, then: { refused: [DU-I-04] } }
+      - { when: { decide: sar-recommendation, option: sar, present: [sar-panel/members], chair: nobody }, then: { refused: [DU-B-01] } }
+      - { when: { decide: sar-decision, option: sar }, then: { refused: [DU-I-04] } }
+
+  eight-weeks:
+    name: Six weeks are the aim and eight the limit
+    rules: [DU-H-08]
+    from: scoping-out
+    rows:
+      - { when: { at: 2026-04-13, decide: sar-recommendation, option: sar, present: [sar-panel/members] }, then: { marked: { late: none } } }
+      - { when: { at: 2026-04-27, decide: sar-recommendation, option: sar, present: [sar-panel/members] }, then: { marked: { late: none } } }
+      - { when: { at: 2026-04-28, decide: sar-recommendation, option: sar, present: [sar-panel/members] }, then: { marked: { late: [DU-H-08] } } }
+
+  recommended:
+    name: The panel recommended a review on Friday 10 April
+    rules: [DU-H-10]
+    from: scoping-out
+    given: [{ at: 2026-04-10, involve: [housing] }]
+    when: { decide: sar-recommendation, option: sar, present: [sar-panel/members] }
+    then: { due: { DU-H-10: 2026-04-24 } }
+
+  chair-decides:
+    name: Only the Independent Chair decides, with reasons, and need not follow the panel
+    rules: [DU-I-04, DU-I-05]
+    from: recommended
+    rows:
+      - { when: { at: 2026-04-24, decide: sar-decision, option: sar }, then: { marked: { late: none }, steps: { family-told: open, terms-of-reference: open, reviewers-commissioned: open, referrer-told: open } } }
+      - { when: { at: 2026-04-27, decide: sar-decision, option: sar }, then: { marked: { late: [DU-H-10] } } }
+      - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told: open, terms-of-reference: open, reviewers-commissioned: open, panel-meets: open } } }
+      - { when: { decide: sar-decision, option: other-steps }, then: { steps: { family-told: not asked, terms-of-reference: not asked, reviewers-commissioned: not asked, panel-meets: not asked, referrer-told: open } } }
+      - { when: { decide: sar-decision, option: no-review }, then: { steps: { reviewers-commissioned: not asked, first-meeting: not asked, imrs-asked: not asked, draft-report: not asked } } }
+      - { when: { decide: sar-decision, option: sar, by: sar-panel-chair }, then: { refused: [DU-I-04] } }
+      - { when: { decide: sar-decision, option: sar, without: reasons }, then: { refused: [DU-I-04] } }
+      - { when: { decide: sar-decision, option: other-steps, without: which-steps }, then: { refused: [DU-I-04] } }
+      - { when: { decide: sar-decision, option: sar, without: which-steps } }
+      - { when: { decide: sar-decision, option: discretionary-sar, without: why-discretionary }, then: { refused: [DU-E-07] } }
+      - { when: { decide: sar-decision, option: sar, without: why-discretionary } }
+
+# An adult's case: the review
+
+  commissioned:
+    name: A review is commissioned on Monday 31 August 2026, and its months end where the months do
+    rules: [DU-H-06, DU-H-12, DU-H-15, DU-H-16, DU-H-17, DU-H-20, DU-H-21]
+    review: safeguarding-adult-review
+    facts: { born: 1950-01-01, incident-on: 2026-06-20, in-area: yes, adult-died: yes, adult-abuse: known, care-needs: yes, working-concern: yes }
+    given:
+      - { at: 2026-07-06, by: icb, refer: safeguarding-adult-review }
+      - { at: 2026-08-24, reach: sar-decision }
+    when: { at: 2026-08-31, decide: sar-decision, option: sar }
+    then:
+      due:
+        DU-H-06: 2027-02-28
+        DU-H-12: 2026-09-21
+        DU-H-13: not running
+        DU-H-15: 2027-01-31
+        DU-H-16: 2027-02-15
+        DU-H-17: 2027-02-28
+        DU-H-19: not running
+        DU-H-20: 2027-03-31
+        DU-H-21: 2027-05-31
+      steps: { reviewers-commissioned: open, first-meeting: waits, imrs-asked: waits, draft-report: waits, final-draft: waits, committee-considers: waits, actions-agreed: waits, sab-sign-off: waits, publication-agreed: waits, publication: waits }
+
+  said-at-the-decision:
+    name: The family and the referrer are told of the decision, the family by the Independent Chair
+    from: commissioned
+    rows:
+      - { when: { do: family-told }, then: { tells: { family-told: [the family], referrer-told: [the agency that referred] } } }
+      - { when: { do: family-told, by: dudley-council }, then: { refused: [DU-H-11] } }
+      - { when: { do: referrer-told } }
+
+  nothing-told-before-the-decision:
+    name: Telling the referrer or the family before the decision takes a reason, and no terms are drafted
+    rules: [DU-G-02]
+    from: recommended
+    rows:
+      - { when: { do: referrer-told }, then: { refused: [DU-K-05] } }
+      - { when: { do: family-told }, then: { refused: [DU-H-11] } }
+      - { when: { do: terms-of-reference }, then: { refused: [DU-G-08] } }
+      - { name: Not with a reason either, when: { do: terms-of-reference, why: There is no time to wait. }, then: { refused: [DU-G-08] } }
+      - { when: { do: reviewers-commissioned }, then: { refused: [DU-G-02] } }
+
+  reviewers:
+    name: Reviewers are commissioned within three weeks
+    rules: [DU-H-12]
+    from: commissioned
+    rows:
+      - { when: { at: 2026-09-21, do: reviewers-commissioned }, then: { marked: { late: none } } }
+      - { when: { at: 2026-09-22, do: reviewers-commissioned }, then: { marked: { late: [DU-H-12] } } }
+
+  reviewers-in-place:
+    name: The first meeting is four weeks from the day on which reviewers were really commissioned
+    rules: [DU-H-13]
+    from: commissioned
+    when: { at: 2026-09-14, do: reviewers-commissioned }
+    then: { due: { DU-H-13: 2026-10-12 }, steps: { first-meeting: open, imrs-asked: waits, interviews: waits } }
+
+  no-meeting-without-reviewers:
+    name: There is no first meeting before there are reviewers
+    rules: [DU-G-02]
+    from: commissioned
+    when: { at: 2026-09-14, do: first-meeting }
+    then: { refused: [DU-G-02] }
+
+  first-meeting:
+    name: Reviews by the agencies and interviews follow the first meeting
+    rules: [DU-H-14]
+    from: reviewers-in-place
+    rows:
+      - { when: { do: imrs-asked }, then: { refused: [DU-H-14] } }
+      - { name: Not with a reason either, when: { do: imrs-asked, why: There is no time to wait. }, then: { refused: [DU-H-14] } }
+      - { when: { do: interviews }, then: { refused: [DU-H-14] } }
+      - { when: { at: 2026-10-12, do: first-meeting }, then: { marked: { late: none }, steps: { imrs-asked: open, interviews: open } } }
+      - { when: { at: 2026-10-13, do: first-meeting }, then: { marked: { late: [DU-H-13] } } }
+
+  panel-meets-monthly:
+    name: The SAR Panel meets each month and says each time whether the review will be late
+    from: commissioned
+    rows:
+      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-notice: open }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
+      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: no } }, then: { steps: { delay-notice: not asked } } }
+      - { when: { at: 2026-09-28, do: panel-meets, without: sar-delayed }, then: { marked: { note: [DU-H-07] }, steps: { delay-notice: waits } } }
+      - { when: { at: 2026-09-28, facts: { in-area: yes } }, then: { due: { DU-D-02: 2026-09-30 } } }
+
+  no-delay-without-a-review:
+    name: There is no delay to tell where no review is held
+    from: recommended
+    given: [{ facts: { sar-delayed: yes } }]
+    rows:
+      - { when: { decide: sar-decision, option: no-review }, then: { steps: { delay-notice: not asked } } }
+      - { when: { decide: sar-decision, option: sar }, then: { steps: { delay-notice: open } } }
+      - { when: { do: delay-notice }, then: { refused: [DU-H-07] } }
+
+  imrs-asked:
+    name: The agencies' own reviews are asked for
+    from: reviewers-in-place
+    given: [{ involve: [housing, education] }, { at: 2026-10-12, do: first-meeting }]
+    when: { at: 2026-10-13, do: imrs-asked }
+    then: { steps: { imrs-returned: open }, tells: { imrs-asked: [each agency involved] } }
+
+  imrs:
+    name: An agency's own review is by somebody independent of the case and has every part of the format, written here or attached
+    rules: [DU-L-07, DU-L-08]
+    from: imrs-asked
+    rows:
+      - { when: { by: housing, do: imrs-returned }, then: { steps: { imrs-returned: open } } }
+      - { when: { by: housing, do: imrs-returned, answers: { author-independent: no } }, then: { refused: [DU-L-07] } }
+      - { when: { by: housing, do: imrs-returned, without: author-independent }, then: { refused: [DU-L-07] } }
+      - { when: { by: housing, do: imrs-returned, without: terms-answered }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: imr-chronology }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: records-reviewed }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: people-interviewed }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, answers: { terms-answered: none, imr-chronology: none, records-reviewed: none, people-interviewed: none } } }
+      - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes } } }
+      - { when: { by: housing, do: imrs-returned, answers: { format-kept: no } }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: format-kept }, then: { refused: [DU-L-08] } }
+
+  no-imr-before-it-is-asked-for:
+    name: No agency returns its own review before it is asked for
+    rules: [DU-G-02]
+    from: reviewers-in-place
+    given: [{ involve: [housing] }, { at: 2026-10-12, do: first-meeting }]
+    when: { by: housing, do: imrs-returned }
+    then: { refused: [DU-L-07] }
+
+  what-the-draft-waits-for:
+    name: The draft waits for the terms of reference, and not for an agency that says nothing
+    rules: [DU-G-09]
+    from: imrs-asked
+    rows:
+      - { name: Without either, when: { do: draft-report }, then: { refused: [DU-G-09] } }
+      - { name: Not with a reason either, when: { do: draft-report, why: There is no time to wait. }, then: { refused: [DU-G-09] } }
+      - { when: { do: terms-of-reference }, then: { steps: { imrs-returned: open, draft-report: open } } }
+
+  without-terms:
+    name: No draft without terms of reference
+    rules: [DU-G-09]
+    from: imrs-asked
+    given: [{ by: housing, do: imrs-returned }, { by: education, do: imrs-returned }]
+    rows:
+      - { when: { do: draft-report }, then: { refused: [DU-G-09] } }
+      - { when: { do: terms-of-reference }, then: { steps: { draft-report: open } } }
+
+  draft-written:
+    name: The draft is ready to be presented
+    from: commissioned
+    given: [{ at: 2027-01-18, reach: draft-report }]
+    then: { steps: { draft-report: open, final-draft: waits } }
+
+  draft-presented:
+    name: The reviewer presents the draft to the panel after five months, and nobody else does
+    rules: [DU-H-15, DU-M-09]
+    from: draft-written
+    rows:
+      - { when: { at: 2027-01-31, do: draft-report, answers: { overview-report: no } }, then: { marked: { note: [DU-M-09] } } }
+      - { when: { at: 2027-01-31, do: draft-report, without: draft-summary }, then: { marked: { note: [DU-M-09] } } }
+      - { when: { at: 2027-01-31, do: draft-report }, then: { marked: { note: none }, steps: { final-draft: open } } }
+      - { when: { at: 2027-02-01, do: draft-report }, then: { marked: { note: [DU-H-15], late: none } } }
+      - { when: { do: draft-report, by: business-manager }, then: { refused: [DU-G-09] } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { refused: [DU-I-07] } }
+
+  with-the-panel:
+    name: The panel has the draft
+    from: draft-written
+    when: { at: 2027-01-25, do: draft-report }
+
+  panel-then-committee-then-board:
+    name: The final draft goes from the panel to the committee and then to the Board
+    rules: [DU-I-07, DU-G-09]
+    from: with-the-panel
+    rows:
+      - { when: { endorse: committee-considers, outcome: supports }, then: { refused: [DU-I-07] } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { refused: [DU-G-09] } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], chair: nobody }, then: { refused: [DU-B-01] } }
+      - { when: { decide: final-draft, option: recommended, by: sar-reviewer }, then: { refused: [DU-I-07] } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { steps: { committee-considers: open, actions-agreed: waits } } }
+
+  what-the-report-is-like:
+    name: The panel asks whether the report is sound, in plain English and of practical value, and a no is noted
+    rules: [DU-M-08]
+    from: with-the-panel
+    rows:
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { marked: { note: none } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { sound-analysis: no } }, then: { marked: { note: [DU-M-08] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { plain-english: no } }, then: { marked: { note: [DU-M-08] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { practical-findings: no } }, then: { marked: { note: [DU-M-08] } } }
+
+  committee:
+    name: The committee supports the final draft or sends it back to the panel
+    rules: [DU-I-07]
+    from: with-the-panel
+    given: [{ decide: final-draft, option: recommended, present: [sar-panel/members] }]
+    rows:
+      - { when: { at: 2027-02-15, endorse: committee-considers, outcome: supports }, then: { marked: { note: none }, steps: { actions-agreed: open } } }
+      - { when: { at: 2027-02-16, endorse: committee-considers, outcome: supports }, then: { marked: { note: [DU-H-16] } } }
+      - { when: { at: 2027-02-15, endorse: committee-considers, outcome: sends-back }, then: { steps: { final-draft: returned, actions-agreed: waits } } }
+      - { when: { at: 2027-02-15, endorse: committee-considers, outcome: supports, by: partnership-chair }, then: { refused: [DU-I-07] } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { refused: [DU-G-09] } }
+
+  with-the-board:
+    name: The Board has the final draft
+    from: commissioned
+    given: [{ at: 2027-02-15, reach: actions-agreed }]
+    then: { steps: { actions-agreed: open, executive-oversight: waits } }
+
+  actions:
+    name: The Board agrees the actions before the partnership sees to them
+    rules: [DU-I-06, DU-N-01]
+    from: with-the-board
+    rows:
+      - { when: { do: executive-oversight }, then: { refused: [DU-I-06] } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members], without: actions }, then: { refused: [DU-I-06] } }
+      - { when: { decide: actions-agreed, option: agreed, by: partnership-chair }, then: { refused: [DU-G-09] } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { steps: { executive-oversight: open, sab-sign-off: open, actions-monitored: open }, tells: { executive-oversight: [DSPP Executive], actions-monitored: [Dudley Safeguarding Adults Board] } } }
+      - { when: { by: sar-panel/members, do: actions-monitored }, then: { refused: [DU-N-01] } }
+      - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }, then: { refused: [DU-G-02] } }
+
+  sign-off:
+    name: The Board signs off within six months and says then whether the full report or a summary is published
+    rules: [DU-H-18, DU-I-08, DU-H-06]
+    from: with-the-board
+    given: [{ decide: actions-agreed, option: agreed, present: [adults-board/members] }]
+    rows:
+      - { when: { at: 2027-02-28, decide: sab-sign-off, option: signed-off, present: [adults-board/members], answers: { publication-form: full } }, then: { marked: { late: none }, steps: { shared-with-family: open, publication-agreed: open, learning-event: open } } }
+      - { when: { at: 2027-03-01, decide: sab-sign-off, option: signed-off, present: [adults-board/members], answers: { publication-form: summary } }, then: { marked: { late: [DU-H-06], note: [DU-H-17] } } }
+      - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members], without: publication-form }, then: { refused: [DU-H-18] } }
+      - { when: { decide: sab-sign-off, option: signed-off, by: partnership-chair }, then: { refused: [DU-G-02] } }
+
+  signed-off:
+    name: The Board signed the report off on Wednesday 3 March 2027
+    rules: [DU-H-19]
+    from: with-the-board
+    given: [{ at: 2027-03-03, decide: actions-agreed, option: agreed, present: [adults-board/members] }]
+    when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }
+    then: { due: { DU-H-19: 2027-03-17 } }
+
+  not-before-the-sign-off:
+    name: Nothing is shared, agreed, published or taught before the sign-off
+    rules: [DU-G-02]
+    from: with-the-board
+    rows:
+      - { when: { do: shared-with-family }, then: { refused: [DU-G-02] } }
+      - { when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }, then: { refused: [DU-I-09] } }
+      - { name: Not with a reason either, when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members], why: There is no time to wait. }, then: { refused: [DU-I-09] } }
+      - { when: { do: learning-event }, then: { refused: [DU-G-02] } }
+      - { when: { do: reported }, then: { refused: [DU-A-08] } }
+
+  family:
+    name: The family sees the report within two weeks, or it is said why nobody does
+    rules: [DU-H-19, DU-P-06]
+    from: signed-off
+    rows:
+      - { when: { at: 2027-03-17, do: shared-with-family, answer: shared, without: why-nobody }, then: { marked: { late: none }, tells: { shared-with-family: [the family] } } }
+      - { when: { at: 2027-03-18, do: shared-with-family, answer: shared }, then: { marked: { late: [DU-H-19] } } }
+      - { when: { at: 2027-03-17, do: shared-with-family, answer: nobody }, then: { steps: { shared-with-family: met } } }
+      - { when: { at: 2027-03-17, do: shared-with-family, answer: nobody, without: why-nobody }, then: { refused: [DU-P-06] } }
+
+  publication-agreed:
+    name: A report is published once the partnership agrees and the family has seen it
+    rules: [DU-I-09]
+    from: signed-off
+    rows:
+      - { when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }, then: { steps: { publication: waits }, options: { publication-agreed: [agreed, not-agreed] } } }
+      - { when: { decide: publication-agreed, option: not-agreed, present: [dspp-executive/members] }, then: { steps: { publication: not asked } } }
+      - { when: { decide: publication-agreed, option: agreed, by: adults-board/members }, then: { refused: [DU-I-09] } }
+      - { when: { do: publication }, then: { refused: [DU-I-09] } }
+
+  family-has-seen-it:
+    name: The family's view alone publishes nothing
+    rules: [DU-I-09]
+    from: signed-off
+    given: [{ do: shared-with-family }]
+    rows:
+      - { when: { do: publication }, then: { refused: [DU-I-09] } }
+      - { when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }, then: { steps: { publication: open } } }
+
+  not-shared-yet:
+    name: The partnership's agreement alone publishes nothing
+    rules: [DU-I-09]
+    from: signed-off
+    given: [{ decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
+    when: { do: publication }
+    then: { refused: [DU-I-09] }
+
+  published-and-taught:
+    name: Publication is aimed at seven months and the learning event at nine
+    rules: [DU-H-20, DU-H-21]
+    from: signed-off
+    given: [{ do: shared-with-family }, { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
+    rows:
+      - { when: { at: 2027-03-31, do: publication }, then: { marked: { note: none } } }
+      - { when: { at: 2027-04-01, do: publication }, then: { marked: { note: [DU-H-20] } } }
+      - { when: { at: 2027-05-31, do: learning-event }, then: { marked: { note: none } } }
+      - { when: { at: 2027-06-01, do: learning-event }, then: { marked: { note: [DU-H-21] } } }
+      - { when: { do: reported }, then: { tells: { reported: [Learning and Improvement Sub Group] } } }
+
+# Audits
+
+  audit-opened:
+    name: An audit of a child's case is opened
+    rules: [DU-G-11]
+    review: case-file-audit
+    facts: { audit-of: child }
+    when: { at: 2026-03-02, by: education, refer: case-file-audit }
+    then: { steps: { tool-sent: open, returns: waits, learning-event: waits, audit-report: waits, ratified-for-a-child: waits, ratified-for-an-adult: not asked, executive-told: waits, plan-agreed: waits, on-website: waits } }
+
+  what-an-audit-says:
+    name: An audit says whom it is about, its scope, its time and its deadline
+    rules: [DU-A-06]
+    review: case-file-audit
+    rows:
+      - { when: { at: 2026-03-02, by: education, refer: case-file-audit, without: audit-of }, then: { refused: [DU-A-06] } }
+      - { when: { at: 2026-03-02, by: education, refer: case-file-audit, without: scope }, then: { refused: [DU-T-01] } }
+      - { when: { at: 2026-03-02, by: education, refer: case-file-audit, without: timescale }, then: { refused: [DU-T-01] } }
+      - { when: { at: 2026-03-02, by: education, refer: case-file-audit, without: deadline }, then: { refused: [DU-T-01] } }
+      - { when: { at: 2026-03-02, by: education, refer: case-file-audit, answers: { audit-of: child } }, then: { steps: { ratified-for-a-child: waits, ratified-for-an-adult: not asked } } }
+      - { when: { at: 2026-03-02, by: education, refer: case-file-audit, answers: { audit-of: adult } }, then: { steps: { ratified-for-a-child: not asked, ratified-for-an-adult: waits } } }
+
+  audit-order:
+    name: An audit goes through its stages in order
+    rules: [DU-G-11]
+    from: audit-opened
+    given: [{ involve: [housing] }]
+    rows:
+      - { when: { by: housing, do: returns, answer: return }, then: { refused: [DU-T-06] } }
+      - { name: Not with a reason either, when: { by: housing, do: returns, answer: return, why: There is no time to wait. }, then: { refused: [DU-T-06] } }
+      - { when: { do: learning-event }, then: { refused: [DU-G-11] } }
+      - { when: { do: audit-report }, then: { refused: [DU-T-11] } }
+      - { when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }, then: { refused: [DU-A-06] } }
+      - { when: { do: executive-told }, then: { refused: [DU-I-10] } }
+      - { name: Not with a reason either, when: { do: executive-told, why: There is no time to wait. }, then: { refused: [DU-I-10] } }
+      - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { refused: [DU-I-11] } }
+      - { name: Not with a reason either, when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], why: There is no time to wait. }, then: { refused: [DU-I-11] } }
+      - { when: { do: on-website }, then: { refused: [DU-G-11] } }
+
+  tool-sent:
+    name: The agencies have the tool
+    from: audit-opened
+    given: [{ involve: [housing] }]
+    when: { do: tool-sent }
+    then: { steps: { returns: open } }
+
+  audit-returns:
+    name: An agency returns the form with what shows its effect and what was urgent, or says that it holds nothing
+    rules: [DU-T-06, DU-T-07, DU-T-09]
+    from: tool-sent
+    rows:
+      - { when: { by: housing, do: returns, answer: return, without: urgent-concerns }, then: { refused: [DU-T-09] } }
+      - { when: { by: housing, do: returns, answer: return, answers: { urgent-concerns: none } } }
+      - { when: { by: housing, do: returns, answer: return }, then: { steps: { learning-event: open } } }
+      - { when: { by: housing, do: returns, answer: return, without: impact }, then: { refused: [DU-T-07] } }
+      - { when: { by: housing, do: returns, answer: nothing-held, without: [audit-answers, urgent-concerns, impact] }, then: { steps: { learning-event: open } } }
+      - { when: { extend: returns, limit: DU-T-06, until: 2026-04-20 }, then: { due: { DU-T-06: 2026-04-20 } } }
+
+  same-questions:
+    name: Every agency answers the same questions, each of them and by more than yes or no
+    rules: [DU-T-03, DU-T-05]
+    from: audit-opened
+    given:
+      - { involve: [housing] }
+      - { do: tool-sent, answers: { audit-questions: [{ question: How was the child heard? }, { question: What did the plan change? }] } }
+    rows:
+      - { when: { by: housing, do: returns, answer: return, answers: { audit-answers: [{ answer: The child was seen alone twice. }, { answer: No information available. }] } }, then: { steps: { returns: met } } }
+      - { when: { by: housing, do: returns, answer: return, answers: { audit-answers: [{ answer: The child was seen alone twice. }] } }, then: { refused: [input], says: there are 2 } }
+      - { when: { by: housing, do: returns, answer: return, answers: { audit-answers: [{ answer: "Yes" }, { answer: No information available. }] } }, then: { refused: [input] } }
+      - { when: { by: housing, do: returns, answer: return, without: audit-answers }, then: { refused: [DU-T-05] } }
+
+  no-audit-without-questions:
+    name: No audit tool is sent without questions
+    rules: [DU-T-03]
+    from: audit-opened
+    when: { do: tool-sent, without: audit-questions }
+    then: { refused: [DU-T-03] }
+
+  audit-reported:
+    name: The report is with the sub group and the agencies
+    rules: [DU-N-04, DU-T-11]
+    from: audit-opened
+    given: [{ at: 2026-05-11, reach: audit-report }]
+    rows:
+      - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, plan-agreed: open }, tells: { audit-report: [Quality Assurance and Performance Sub Group, the agencies that contributed] } } }
+      - { when: { do: audit-report, answers: { parts-there: no } }, then: { refused: [DU-T-11] } }
+      - { when: { do: audit-report, without: parts-there }, then: { refused: [DU-T-11] } }
+
+  reported-on-a-child:
+    name: The findings on a child's case are reported
+    from: audit-opened
+    given: [{ at: 2026-05-11, reach: audit-report }]
+    when: { do: audit-report }
+
+  reported-on-an-adult:
+    name: The findings on an adult's case are reported
+    review: case-file-audit
+    facts: { audit-of: adult }
+    given: [{ at: 2026-03-02, by: education, refer: case-file-audit }, { at: 2026-05-11, reach: audit-report }]
+    when: { do: audit-report }
+    then: { steps: { ratified-for-an-adult: open, ratified-for-a-child: not asked, executive-told: waits } }
+
+  ratified:
+    name: The Children's Partnership Group ratifies on a child, and the Board does not
+    rules: [DU-A-06, DU-I-10]
+    from: reported-on-a-child
+    rows:
+      - { when: { decide: ratified-for-a-child, option: ratified, by: adults-board/members }, then: { refused: [DU-A-06] } }
+      - { when: { decide: ratified-for-an-adult, option: ratified, present: [adults-board/members] }, then: { refused: [DU-A-06] } }
+      - { when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }, then: { steps: { executive-told: open }, tells: { executive-told: [DSPP Executive] } } }
+      - { when: { do: executive-told }, then: { refused: [DU-I-10] } }
+
+  ratified-on-an-adult:
+    name: The Board ratifies on an adult, and the Children's Partnership Group does not
+    rules: [DU-A-06, DU-I-10]
+    from: reported-on-an-adult
+    rows:
+      - { when: { decide: ratified-for-an-adult, option: ratified, by: childrens-group/members }, then: { refused: [DU-A-06] } }
+      - { when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }, then: { refused: [DU-A-06] } }
+      - { when: { decide: ratified-for-an-adult, option: ratified, present: [adults-board/members] }, then: { steps: { executive-told: open } } }
+      - { when: { do: executive-told }, then: { refused: [DU-I-10] } }
+
+  told-then-on-the-website:
+    name: The learning is put on the website after the Executive has seen it
+    rules: [DU-G-11]
+    from: reported-on-a-child
+    given: [{ decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }]
+    rows:
+      - { when: { do: on-website }, then: { refused: [DU-G-11] } }
+      - { when: { do: executive-told }, then: { steps: { on-website: open } } }
+
+  audit-plan:
+    name: The Quality Assurance and Performance Sub Group agrees the plan under its chair, before anybody begins with it
+    rules: [DU-I-11]
+    from: reported-on-a-child
+    rows:
+      - { when: { do: plan-begun }, then: { refused: [DU-I-11] } }
+      - { when: { decide: plan-agreed, option: agreed, by: adults-board/members }, then: { refused: [DU-I-11] } }
+      - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], chair: nobody }, then: { refused: [DU-B-03] } }
+      - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { steps: { plan-begun: open }, tells: { plan-begun: [the leads of the sub groups] } } }
+
+  audit-plan-followed:
+    name: The leads report on the plan to the sub group's chair, and whoever ratified the findings hears it
+    rules: [DU-N-02, DU-N-03]
+    from: reported-on-a-child
+    given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
+    rows:
+      - { when: { do: plan-monitored }, then: { refused: [DU-N-02] } }
+      - { when: { do: plan-begun }, then: { steps: { plan-monitored: open }, tells: { plan-monitored: [Chair of the Quality Assurance and Performance Sub Group, the group or board that ratified the findings] } } }
+
+# Courses
+
+  course:
+    name: Those who took part in a course that ended on 30 November 2026 are surveyed by the end of February
+    rules: [DU-H-22]
+    review: course-follow-up
+    people: { lena: { agency: dudley-council, post: learning-coordinator } }
+    facts: { course-completed-on: 2026-11-30 }
+    when: { at: 2026-12-01, by: lena, refer: course-follow-up }
+    then: { due: { DU-H-22: 2027-02-28 }, steps: { participants-survey: open, managers-survey: waits } }
+
+  course-entered:
+    name: A course is entered by the Learning and Development Co-ordinator, with the day on which it was completed
+    rules: [DU-H-22]
+    review: course-follow-up
+    rows:
+      - { when: { at: 2026-12-01, by: business-manager, agency: dudley-council, refer: course-follow-up, without: course-completed-on }, then: { refused: [DU-H-22] } }
+      - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
+
+  course-surveys:
+    name: A survey after three months is late on the next day, and that of the managers comes after it
+    rules: [DU-H-22]
+    from: course
+    rows:
+      - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
+      - { when: { at: 2027-03-01, do: participants-survey }, then: { marked: { late: [DU-H-22] } } }
+      - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
+
+# Confidentiality
+
+  papers-for-those-who-attend:
+    name: The papers of the Rapid Review are for the members of the meeting, their deputies and the Business Manager
+    rules: [DU-M-03]
+    review: child-rapid-review
+    given: [{ at: 2026-03-02 10:00, refer: child-rapid-review }]
+    then: { sees: { rapid-review-papers: [rapid-review-meeting/police, rapid-review-meeting/health/deputy, business-manager, not education, not west-midlands-police, not partnership-chair] } }
+
+# Who is a child, and a death that no review follows
+
+  children-and-adults-apart:
+    name: An adult's case is no Rapid Review, and one of whom no date of birth is known is taken
+    rules: [DU-E-04]
+    review: child-rapid-review
+    facts: { born: 2008-03-02, incident-on: 2026-03-01 }
+    rows:
+      - { when: { at: 2026-03-02, refer: child-rapid-review } }
+      - { facts: { born: not known }, when: { at: 2026-03-02, refer: child-rapid-review } }
+      - { facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { refused: [DU-E-04], says: Refer an adult's case for a Safeguarding Adult Review } }
+
+  adults-and-children-apart:
+    name: A child's case is no Safeguarding Adult Review
+    rules: [DU-G-02]
+    review: safeguarding-adult-review
+    facts: { born: 2008-03-02, incident-on: 2026-03-02 }
+    rows:
+      - { when: { at: 2026-03-02, refer: safeguarding-adult-review } }
+      - { facts: { born: not known }, when: { at: 2026-03-02, refer: safeguarding-adult-review } }
+      - { facts: { incident-on: 2026-03-01 }, when: { at: 2026-03-02, refer: safeguarding-adult-review }, then: { refused: [DU-G-02], says: Refer a child's case as a Rapid Review } }
+
+  death-in-care-alone:
+    name: The death of a looked-after child is entered by itself, and the notice is all that is owed
+    rules: [DU-E-03]
+    review: death-in-care
+    facts: { died: yes, looked-after: yes, abuse: neither }
+    rows:
+      - { when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
+      - { facts: { looked-after: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03], says: Refer another case } }
+      - { facts: { died: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03] } }
+
+  no-draft-before-imrs-are-asked-for:
+    name: No draft is presented before the agencies were asked for their own reviews
+    rules: [DU-G-09]
+    from: reviewers-in-place
+    given: [{ at: 2026-10-12, do: terms-of-reference }]
+    when: { do: draft-report }
+    then: { refused: [DU-G-09] }
+
+  notice-after-the-end:
+    name: The notice is owed even when the national Panel has accepted the rapid review as complete
+    rules: [DU-E-03]
+    from: template-sent
+    given: [{ facts: { died: yes, looked-after: yes } }, { endorse: national-panel, outcome: accepts-as-complete }]
+    then: { steps: { care-death-notice: open } }
+
+# The report of a practice review
+
+  reviewer-at-work:
+    name: A reviewer was commissioned and the method is agreed
+    from: template-sent
+    given: [{ endorse: national-panel, outcome: endorses }, { do: reviewer-commissioned }]
+    when: { do: method-agreed }
+    then: { steps: { practice-report: open, practice-published: waits } }
+
+  on-the-standard-template:
+    name: The report is on the standard template
+    rules: [DU-M-06]
+    from: reviewer-at-work
+    rows:
+      - { when: { do: practice-report }, then: { steps: { practice-published: open } } }
+      - { when: { do: practice-report, answers: { on-template: no } }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-report, without: on-template }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-report, by: housing }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-published }, then: { refused: [DU-P-01] } }
+
+  report-written:
+    name: The report is written
+    from: reviewer-at-work
+    when: { do: practice-report, answers: { report-says: Invented. } }
+
+  published-in-full:
+    name: It is published in full, or it is said why not
+    rules: [DU-P-01]
+    from: report-written
+    rows:
+      - { when: { do: practice-published, answer: in-full, without: why-in-part }, then: { steps: { practice-published: met } } }
+      - { when: { do: practice-published, answer: in-part }, then: { steps: { practice-published: met } } }
+      - { when: { do: practice-published, answer: in-part, without: why-in-part }, then: { refused: [DU-P-01] } }
+
+  a-draft-until-published:
+    name: Until then it is a draft, for the partners and the Business Manager alone
+    rules: [DU-M-04, DU-M-05]
+    from: report-written
+    given: [{ involve: [housing] }]
+    then: { drafts: [practice-review-report], sees: { practice-review-report: [rapid-review-meeting/police, business-manager, not housing, not sar-reviewer] }, drawn: { practice-review-report: [practice-report] } }
+
+  open-once-published:
+    name: Afterwards the agencies may read it
+    rules: [DU-M-05]
+    from: report-written
+    given: [{ involve: [housing] }]
+    when: { do: practice-published, answer: in-full }
+    then: { drafts: none, sees: { practice-review-report: [housing] } }
+
+# What comes round
+
+  annual-report:
+    name: The annual report comes once a year
+    rules: [DU-P-05]
+    rows:
+      - { when: { at: 2022-08-01, fulfil: { annual-report: 2021-09-01 } }, then: { duties: { annual-report: by 2022-12-31 } } }
+      - { when: { at: 2021-08-02, fulfil: { annual-report: 2021-06-01 } }, then: { duties: { annual-report: kept } } }
