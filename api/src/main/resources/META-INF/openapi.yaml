@@ -972,6 +972,26 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/policy/update:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPolicyUpdate
+      tags: [policy]
+      summary: A newer bundled version of the partnership's framework, with its differences
+      description: >
+        An upgrade of the service never changes a policy. To take the offer, begin a draft with
+        `bundled` and send it for approval. For those who write, approve or scrutinise drafts.
+      responses:
+        "200":
+          description: The offer, if there is one.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PolicyUpdate" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/templates:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -4722,6 +4742,7 @@ components:
       properties:
         version: { type: integer, minimum: 1, description: The version to begin with; without it the one in force. }
         template: { type: string, description: "The template to begin with instead, as `/templates` names it." }
+        bundled: { type: integer, minimum: 1, description: "The bundled version to apply instead, as `/policy/update` offers it." }
     Draft:
       type: object
       required: [draft, newer, text, examples, defects, warnings, revisions, clashes]
@@ -4917,6 +4938,31 @@ components:
         name: { type: string }
         says: { type: string, description: For whom it is. }
         begun: { type: boolean, description: Whether the partnership's policy began with it. }
+    PolicyUpdate:
+      type: object
+      description: Without `offer` when the policy is up to date or has no bundled framework.
+      additionalProperties: false
+      properties:
+        offer: { $ref: "#/components/schemas/PolicyUpdateOffer" }
+    PolicyUpdateOffer:
+      type: object
+      required: [bundled, basedOn, notes, changes, conflicts]
+      additionalProperties: false
+      properties:
+        bundled: { type: integer, description: "The number of the bundled version, which is independent of the partnership's own numbers." }
+        basedOn: { type: integer, description: The partnership's version that the draft would change. }
+        notes: { type: array, description: "The summary of each bundled version that the policy lacks, oldest first.", items: { type: string } }
+        changes: { type: array, items: { $ref: "#/components/schemas/ChangedSentence" } }
+        conflicts: { type: array, items: { $ref: "#/components/schemas/PolicyUpdateConflict" } }
+    PolicyUpdateConflict:
+      type: object
+      description: A part that both the partnership and the bundled version changed. The draft keeps the partnership's value.
+      required: [path, own, bundled]
+      additionalProperties: false
+      properties:
+        path: { type: string, description: "The keys that lead to it, separated by dots; empty for the whole text." }
+        own: { type: string, description: Empty where the partnership removed the part. }
+        bundled: { type: string, description: Empty where the bundled version removes the part. }
     TemplateCompared:
       type: object
       required: [template, version, changes]
@@ -6350,7 +6396,12 @@ components:
       properties:
         words: { type: string, example: "4 February 2026: 15 working days after 14 January 2026 (counted as day 0), not counting weekends" }
         from: { $ref: "#/components/schemas/When" }
-        limit: { type: string, example: 15 working days }
+        limit:
+          type: string
+          description: >
+            The amount in words. From the description of 2026-12-23 on it is followed by
+            "(counting days on which the office is closed)" where that applies.
+          example: 15 working days
         day: { type: string, format: date }
         tooLateFrom: { type: string, format: date-time }
         skipped: { type: array, items: { $ref: "#/components/schemas/SkippedDay" } }

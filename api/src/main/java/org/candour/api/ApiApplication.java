@@ -54,6 +54,7 @@ import org.candour.api.people.MailResource;
 import org.candour.api.people.PeopleResource;
 import org.candour.api.policy.ConfirmedReadingsResource;
 import org.candour.api.policy.DraftsResource;
+import org.candour.api.policy.PolicyUpdateResource;
 import org.candour.api.policy.ProposalsResource;
 import org.candour.api.policy.TemplatesResource;
 import org.candour.api.policy.TextTrialResource;
@@ -94,6 +95,7 @@ public class ApiApplication extends Application {
         ProposalsResource.class,
         VersionsResource.class,
         TemplatesResource.class,
+        PolicyUpdateResource.class,
         ConfirmedReadingsResource.class,
         SandboxResource.class,
         CasesResource.class,

@@ -64,6 +64,7 @@ import org.candour.api.people.PeopleForms;
 import org.candour.api.people.PeopleResource;
 import org.candour.api.policy.DraftBody;
 import org.candour.api.policy.DraftsResource;
+import org.candour.api.policy.PolicyUpdateResource;
 import org.candour.api.policy.TemplatesResource;
 import org.candour.api.policy.VersionBody;
 import org.candour.api.policy.VersionsResource;
@@ -150,6 +151,9 @@ class SchemaTest {
           Map.entry("UndoneBy", VersionBody.Undone.class),
           Map.entry("KeptChanges", VersionBody.KeptChanges.class),
           Map.entry("VersionsCompared", VersionsResource.Compared.class),
+          Map.entry("PolicyUpdate", PolicyUpdateResource.UpdateResponse.class),
+          Map.entry("PolicyUpdateOffer", PolicyUpdateResource.OfferResponse.class),
+          Map.entry("PolicyUpdateConflict", PolicyUpdateResource.ConflictResponse.class),
           Map.entry("PolicyTemplates", TemplatesResource.Templates.class),
           Map.entry("PolicyTemplate", TemplatesResource.Template.class),
           Map.entry("TemplateCompared", TemplatesResource.TemplateCompared.class),

@@ -21,6 +21,7 @@ import org.candour.casework.opening.LeftService;
 import org.candour.casework.people.ComingIn;
 import org.candour.casework.people.PeopleService;
 import org.candour.casework.policy.DraftService;
+import org.candour.casework.policy.PolicyUpdateService;
 import org.candour.casework.policy.TemplateService;
 import org.candour.casework.policy.VersionService;
 import org.candour.casework.record.RecordService;
@@ -152,6 +153,11 @@ public class Casework {
   /** What ships with the service for a policy to begin with. */
   public TemplateService templates() {
     return new TemplateService(queries);
+  }
+
+  /** The offer of a newer bundled version of a partnership's framework. */
+  public PolicyUpdateService policyUpdates() {
+    return new PolicyUpdateService(queries);
   }
 
   public ScrutinyService scrutiny() {

@@ -79,6 +79,7 @@ import org.candour.web.policy.PolicyController;
 import org.candour.web.policy.drafts.AsideController;
 import org.candour.web.policy.drafts.CompareController;
 import org.candour.web.policy.drafts.DraftController;
+import org.candour.web.policy.drafts.PolicyUpdateController;
 import org.candour.web.policy.drafts.ProposalController;
 import org.candour.web.policy.drafts.SendController;
 import org.candour.web.policy.drafts.TextController;
@@ -212,6 +213,7 @@ public class WebApplication extends Application {
         ProposalController.class,
         VersionsController.class,
         CompareController.class,
+        PolicyUpdateController.class,
         ChapterController.class,
         PartController.class,
         RemovalController.class,

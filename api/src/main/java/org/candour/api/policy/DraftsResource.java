@@ -87,7 +87,7 @@ public class DraftsResource {
             .toList());
   }
 
-  /** Begin one, with the version in force, another, or a template. */
+  /** Begin one, with the version in force, another, a template or a bundled update. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response begin(Form form, @Context HttpHeaders headers, @Context UriInfo here) {
@@ -97,10 +97,16 @@ public class DraftsResource {
     if (version.isPresent() && template.isPresent()) {
       form.fault("template", "cannot stand beside “version”.", "Send one of the two.");
     }
+    Optional<Integer> bundled =
+        form.optionalPlace("bundled").map(number -> (int) Math.min(number, Integer.MAX_VALUE));
+    if (bundled.isPresent() && (version.isPresent() || template.isPresent())) {
+      form.fault("bundled", "cannot be sent with “version” or “template”.", "Send only one.");
+    }
     form.done();
     OnPolicy begin =
         template
             .<OnPolicy>map(Command.BeginWithTemplate::new)
+            .or(() -> bundled.map(Command.BeginWithBundledVersion::new))
             .orElseGet(() -> new Command.BeginDraft(version, Optional.empty()));
     return SETTLED.created(
         casework.drafts().on(who, begin, new TermsOf(headers).now()),

@@ -14,15 +14,11 @@ import java.util.TreeSet;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.casework.people.FirstPeople;
 import org.candour.casework.request.Policies;
 import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.store.Store;
-import org.candour.casework.store.StoredFramework;
 import org.candour.casework.store.StoredPartnership;
-import org.candour.casework.store.opening.ClosingRow;
-import org.candour.casework.store.policy.DraftRow;
 import org.candour.framework.Framework;
 import org.candour.operating.Founding;
 import org.candour.proof.Octets;
@@ -129,80 +125,18 @@ public class PartnershipOpening {
     return first.appoint(partnership, holders.stream().map(h -> h.firstFrom(from)).toList());
   }
 
-  private StoredFramework published(Octets text, Instant now) {
-    return Founding.published(policies.framework(text), text, now);
-  }
-
   /**
-   * Brings what an earlier release opened up to this one: what was held before there were journals
-   * is written into them, and who still works by a framework as it was shipped gets the newer one.
+   * Writes into the journals the appointments that an earlier release kept without them. It leaves
+   * every policy alone: a newer bundled version is only offered, as a draft.
    */
   public void adopt() {
     all().forEach(this::adopt);
-  }
-
-  /**
-   * Publishes the newer version that is shipped, in force from tomorrow, where the newest that is
-   * published is a text that was shipped before. A partnership that has a text of its own keeps it.
-   * So does one that withdrew its newest version or is writing on the next: it takes what is new in
-   * the shipped text when it wants to. Cases go on by the version that they began under. True when
-   * it was published.
-   */
-  public boolean renew(PartnershipId partnership) {
-    Octets shipped = policies.shipped().get(partnership.value());
-    Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-    return shipped != null
-        && store.untilDone(
-            tx -> {
-              Store.Partnerships all = tx.partnerships();
-              Optional<StoredFramework> newest =
-                  (closed(tx, partnership)
-                          ? Stream.<StoredFramework>empty()
-                          : all.frameworks(partnership).stream())
-                      .max(Comparator.comparing(StoredFramework::version))
-                      .filter(it -> asShippedBefore(partnership, it))
-                      .filter(it -> !all.withdrawn(partnership).contains(it.version()))
-                      .filter(it -> !beingChanged(partnership, tx));
-              newest.ifPresent(
-                  it ->
-                      all.publish(
-                          partnership,
-                          published(policies.inForceFrom(shipped, after(it, now)), now)));
-              return newest.isPresent();
-            });
-  }
-
-  private static boolean beingChanged(PartnershipId partnership, Store.Tx tx) {
-    return tx.drafts().all(partnership).stream()
-        .anyMatch(
-            draft -> draft.state() == DraftRow.State.OPEN || draft.state() == DraftRow.State.SENT);
-  }
-
-  /** A partnership that is closed stays as it is. */
-  private static boolean closed(Store.Tx tx, PartnershipId partnership) {
-    return tx.openings().closing(partnership).filter(ClosingRow::closed).isPresent();
-  }
-
-  /** No two versions take effect on one day. */
-  private static LocalDate after(StoredFramework newest, Instant now) {
-    LocalDate today = Civil.dayOf(now);
-    return (newest.inForceFrom().isAfter(today) ? newest.inForceFrom() : today).plusDays(1);
-  }
-
-  /** Whatever day it took effect on here: that was set when it was published. */
-  private boolean asShippedBefore(PartnershipId partnership, StoredFramework stored) {
-    return policies.shippedBefore(partnership).stream()
-        .map(text -> policies.inForceFrom(text, stored.inForceFrom()))
-        .anyMatch(stored.text()::equals);
   }
 
   /** A framework that no longer loads stops its own partnership only. */
   private void adopt(PartnershipId partnership) {
     try {
       first.adopt(partnership);
-      if (renew(partnership)) {
-        LOG.info(() -> partnership + " gets the newer version of its framework tomorrow");
-      }
     } catch (IllegalArgumentException e) {
       LOG.log(Level.SEVERE, e, () -> "the framework of " + partnership + " does not load");
     }

@@ -1,42 +1,27 @@
 package org.candour.deploy.opening;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.opening.PolicyOffice.ANN;
+import static org.candour.deploy.opening.PolicyOffice.BEN;
+import static org.candour.deploy.opening.PolicyOffice.TODAY;
 
-import java.nio.file.Path;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
+import java.util.Optional;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Policies;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.policy.PolicyUpdateService.Offer;
+import org.candour.casework.policy.VersionView;
 import org.candour.casework.request.PolicyTexts;
-import org.candour.casework.store.StoredCalendar;
 import org.candour.casework.store.StoredFramework;
 import org.candour.config.Catalogue;
-import org.candour.config.published.PublishedPolicies;
-import org.candour.criteria.Value;
-import org.candour.deploy.database.DatabaseLogin;
-import org.candour.deploy.database.EmbeddedDatabase;
-import org.candour.deploy.settings.Home;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.framework.Framework;
-import org.candour.persistence.OpenStore;
-import org.candour.persistence.Schema;
-import org.candour.persistence.Stores;
+import org.candour.operating.Founding;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.WorkingCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -44,142 +29,101 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
-@DisplayName("A newer version of a shipped framework")
+@DisplayName("A newer version of a bundled framework")
 class NewerVersionTest {
-  private static final PolicyTexts NOW = new PublishedPolicies();
-  private static final Instant THAT_DAY = Instant.parse("2026-12-21T10:00:00Z");
+  private static final PolicyTexts TEXTS = OwnDatabase.TEXTS;
   private static final LocalDate NEXT_DAY = LocalDate.of(2026, 12, 22);
 
-  private static Home home;
-  private static EmbeddedDatabase database;
-  private static OpenStore store;
-
-  /** What an earlier release shipped: the first version of each. */
-  private record Earlier() implements PolicyTexts {
-    @Override
-    public Map<String, Octets> shipped() {
-      Map<String, Octets> first = new LinkedHashMap<>();
-      Catalogue.partnerships().forEach(p -> first.put(p.value(), Octets.of(Catalogue.text(p, 1))));
-      return first;
-    }
-
-    @Override
-    public Framework framework(Octets text) {
-      return NOW.framework(text);
-    }
-
-    @Override
-    public WorkingCalendar calendar(String region, StoredCalendar stored) {
-      return NOW.calendar(region, stored);
-    }
-  }
+  private static OwnDatabase own;
 
   @BeforeAll
   static void start() throws Exception {
-    home = Home.take(Path.of("target/test-homes", UUID.randomUUID().toString()));
-    database = EmbeddedDatabase.start(Path.of("target/dist/mariadb"), home);
-    DatabaseLogin owner = database.owner();
-    DatabaseLogin runtime = database.runtime();
-    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
-    store = Stores.open(runtime.url(), runtime.user(), runtime.password(), 1);
+    own = OwnDatabase.start();
   }
 
   @AfterAll
   static void stop() {
-    store.close();
-    database.close();
-    home.close();
-  }
-
-  private static PartnershipOpening opening(PolicyTexts texts, Instant at) {
-    return new PartnershipOpening(store, texts, InstantSource.fixed(at));
-  }
-
-  private static List<StoredFramework> published(PartnershipId p) {
-    return store.inTransaction(tx -> tx.partnerships().frameworks(p));
+    own.close();
   }
 
   @Test
-  void is_in_force_from_the_start_where_a_partnership_is_opened_anew() {
-    PartnershipId anew = new PartnershipId("kent");
-    assertTrue(opening(NOW, THAT_DAY).open(anew));
-    List<StoredFramework> its = published(anew);
-    assertEquals(
-        List.of(Catalogue.newest(anew)), its.stream().map(StoredFramework::version).toList());
-    assertEquals(Catalogue.framework(anew, 1).inForceFrom(), its.get(0).inForceFrom());
-    assertFalse(opening(NOW, THAT_DAY).renew(anew));
+  void is_what_a_newly_opened_partnership_starts_on() {
+    PolicyOffice kent = PolicyOffice.open(own, "kent", "county-council", "partnership-manager");
+
+    assertThat(kent.inForce()).isEqualTo(Catalogue.newest(kent.p()));
+    assertThat(offer(kent, ANN)).isEmpty();
+    assertThat(begin(kent, ANN, Catalogue.newest(kent.p()))).isInstanceOf(Outcome.Refused.class);
   }
 
   @Test
-  void is_published_once_and_from_the_next_day_where_one_is_open_and_cases_stay_on_theirs() {
-    PartnershipId open = new PartnershipId("mk-together");
-    opening(new Earlier(), THAT_DAY).open(open);
-    Who who = new Who(open, new PersonId("grace-adeyemi"));
-    opening(new Earlier(), THAT_DAY)
-        .appoint(
-            open,
-            List.of(Holder.ofPost(who.person(), "Grace Adeyemi", "mkcc", "mk-together-team")));
-    String before = refer(who, THAT_DAY);
+  void is_offered_after_an_upgrade_and_takes_effect_only_once_approved() {
+    PolicyOffice dudley = openedOn(3, "dudley", "dudley-council", "business-manager");
+    int newest = Catalogue.newest(dudley.p());
+    List<StoredFramework> before = published(dudley);
 
-    opening(NOW, THAT_DAY).adopt();
-    opening(NOW, THAT_DAY).adopt();
+    new PartnershipOpening(own.store(), TEXTS, InstantSource.fixed(TODAY)).adopt();
 
-    List<StoredFramework> its = published(open);
-    int newest = Catalogue.newest(open);
-    assertEquals(List.of(1, newest), its.stream().map(StoredFramework::version).sorted().toList());
-    assertEquals(Octets.of(Catalogue.text(open, 1)), its.get(0).text());
-    assertEquals(NEXT_DAY, its.get(1).inForceFrom());
-    assertEquals(NEXT_DAY, NOW.framework(its.get(1).text()).inForceFrom());
-    Instant nextDay = THAT_DAY.plusSeconds(86_400);
-    assertEquals(List.of(1), versions(who, refer(who, THAT_DAY), THAT_DAY));
-    assertEquals(List.of(newest), versions(who, refer(who, nextDay), nextDay));
-    assertEquals(List.of(1), versions(who, before, nextDay));
+    assertThat(published(dudley)).isEqualTo(before);
+    Offer offer = offer(dudley, ANN).orElseThrow();
+    assertThat(offer.changes()).anyMatch(change -> change.is().contains("hold all its parts"));
+    assertThat(offer.update().conflicts()).isEmpty();
+    assertThat(begin(dudley, ANN, newest + 1)).isInstanceOf(Outcome.Refused.class);
+
+    DraftView draft = PolicyOffice.done(begin(dudley, ANN, newest));
+    assertThat(draft.newest().changes()).isEqualTo(offer.changes());
+    assertThat(published(dudley)).isEqualTo(before);
+
+    VersionView approved = dudley.approved(draft, NEXT_DAY);
+    assertThat(dudley.inForce()).isEqualTo(3);
+    assertThat(dudley.later(1).inForce()).isEqualTo(approved.version());
+    assertThat(offer(dudley, ANN)).isEmpty();
+
+    dudley.withdrawn(approved);
+    assertThat(offer(dudley, ANN)).as("on offer again").isPresent();
   }
 
   @Test
-  void is_not_for_a_partnership_that_has_a_text_of_its_own() {
-    PartnershipId own = new PartnershipId("stockport");
-    opening(new Earlier(), THAT_DAY).open(own);
-    Octets text =
-        Octets.utf8(
-            Octets.of(Catalogue.text(own, 1)).utf8().replaceFirst("version: 1", "version: 2"));
-    store.inTransaction(
-        tx -> {
-          tx.partnerships()
-              .publish(
-                  own,
-                  new StoredFramework(2, LocalDate.of(2026, 12, 1), text, text.sha256(), THAT_DAY));
-          return true;
-        });
-    assertFalse(opening(NOW, THAT_DAY).renew(own));
-    assertEquals(2, published(own).size());
+  void keeps_the_changes_of_a_version_that_is_not_in_force_yet() {
+    PolicyOffice stockport =
+        openedOn(1, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
+    VersionView renamed = stockport.approved(stockport.renamed(), NEXT_DAY);
+
+    DraftView draft = PolicyOffice.done(begin(stockport, BEN, Catalogue.newest(stockport.p())));
+
+    assertThat(draft.base()).isEqualTo(renamed.version());
+    assertThat(draft.policy().text()).contains("name: New ", "takes: chronology");
   }
 
-  private static Casework casework(Instant at) {
-    return new Casework(store, new Policies(NOW), InstantSource.fixed(at));
+  @Test
+  void is_not_offered_to_a_partnership_that_began_with_a_template() {
+    assertThat(offer(PolicyOffice.begun(own, "northshire"), ANN)).isEmpty();
   }
 
-  private static String refer(Who who, Instant at) {
-    Outcome<CaseView> outcome =
-        casework(at)
-            .cases()
-            .refer(
-                who,
-                new Command.Refer(
-                    "child-rapid-review",
-                    "mkcc",
-                    Map.of("subject", new Value.Choice("child")),
-                    Map.of("reason", new Value.Text("An infant was taken to hospital."))),
-                Terms.now());
-    if (outcome instanceof Outcome.Done<CaseView> done) {
-      return done.now().reference();
-    }
-    throw new AssertionError(outcome);
+  /** A partnership as an earlier release opened it. */
+  private static PolicyOffice openedOn(int version, String id, String agency, String post) {
+    PartnershipId partnership = new PartnershipId(id);
+    Octets text = Octets.of(Catalogue.text(partnership, version));
+    own.store()
+        .inTransaction(
+            tx -> {
+              Founding.open(tx, partnership, TEXTS.framework(text), text, TODAY);
+              return true;
+            });
+    return PolicyOffice.open(own, id, agency, post);
   }
 
-  private static List<Integer> versions(Who who, String reference, Instant at) {
-    return casework(at).cases().view(who, reference).orElseThrow().assessment().reviews().stream()
-        .map(ReviewStanding::version)
-        .toList();
+  private static Optional<Offer> offer(PolicyOffice office, PersonId person) {
+    return office.casework().policyUpdates().offer(office.who(person));
+  }
+
+  private static Outcome<DraftView> begin(PolicyOffice office, PersonId person, int version) {
+    return office
+        .casework()
+        .drafts()
+        .on(office.who(person), new Command.BeginWithBundledVersion(version), Terms.now());
+  }
+
+  private static List<StoredFramework> published(PolicyOffice office) {
+    return own.store().inTransaction(tx -> tx.partnerships().frameworks(office.p()));
   }
 }

@@ -621,6 +621,13 @@ public sealed interface Command {
   record BeginWithTemplate(String template) implements OnPolicy {}
 
   /**
+   * Begin a draft that applies a newer bundled version to the partnership's policy.
+   *
+   * @param version the bundled version that was offered
+   */
+  record BeginWithBundledVersion(int version) implements OnPolicy {}
+
+  /**
    * Write a new text of a draft, with the examples beside it.
    *
    * @param seen the revision that the text was made from

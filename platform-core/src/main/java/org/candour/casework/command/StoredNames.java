@@ -293,6 +293,7 @@ public final class StoredNames {
     name(Command.AnswerDays.class, "AnswerDays", "place agrees reason");
     name(Command.BeginDraft.class, "BeginDraft", "version text");
     name(Command.BeginWithTemplate.class, "BeginWithTemplate", "template");
+    name(Command.BeginWithBundledVersion.class, "BeginWithBundledVersion", "version");
     name(Command.ReviseDraft.class, "ReviseDraft", "draft seen text examples");
     name(Command.UndoRevision.class, "UndoRevision", "draft revision");
     name(Command.UndoUpTo.class, "UndoUpTo", "draft revision upTo");

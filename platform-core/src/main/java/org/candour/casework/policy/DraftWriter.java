@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
+import org.candour.casework.request.BundledUpdate;
 import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.request.PolicyTexts.Clash;
 import org.candour.casework.request.Undone;
@@ -39,6 +40,9 @@ record DraftWriter(DraftDesk desk) {
     }
     if (command instanceof Command.BeginWithTemplate it) {
       return begun(it);
+    }
+    if (command instanceof Command.BeginWithBundledVersion begin) {
+      return beginWithUpdate(begin.version());
     }
     if (command instanceof Command.ReviseDraft it) {
       return revised(it);
@@ -93,6 +97,23 @@ record DraftWriter(DraftDesk desk) {
                             .toMend("Choose one of those that come with the service.")));
     return begun(
         template.policy(), desk.inForce(), "Begun with the template “" + template.name() + "”");
+  }
+
+  /** The update is the draft's second revision, so that the draft lists what it changed. */
+  private DraftView beginWithUpdate(int bundledVersion) {
+    Reason notOffered =
+        Reason.integrity(
+                "bundled", "Update " + bundledVersion + " is not on offer for your policy.")
+            .toMend("Check which update is available, if any.");
+    OutdatedPolicy outdated = OutdatedPolicy.of(desk).orElseThrow(() -> refused(notOffered));
+    BundledUpdate update =
+        desk.texts().bundledUpdate(desk.p(), outdated.bundledVersion(), outdated.policy());
+    if (update.version() != bundledVersion) {
+      throw refused(notOffered);
+    }
+    String title = "Update " + bundledVersion + " applied to version " + outdated.version();
+    DraftRow draft = begun(outdated.policy(), outdated.version(), title).draft();
+    return saved(draft, Kind.CHANGED, 0, update.merged());
   }
 
   private DraftView begun(PolicyText text, int base, String title) {

@@ -98,6 +98,7 @@ final class Wanted {
           Map.entry("WithdrawAppointment", "Withdraw an appointment"),
           Map.entry("BeginDraft", "Begin a draft of the policy"),
           Map.entry("BeginWithTemplate", "Begin a draft of the policy with a template"),
+          Map.entry("BeginWithBundledVersion", "Begin a draft of the policy with an update"),
           Map.entry("ReviseDraft", "Change a draft of the policy"),
           Map.entry("UndoRevision", "Undo a change of a draft"),
           Map.entry("UndoUpTo", "Undo a change of a draft, and what was changed there since"),

@@ -3,6 +3,7 @@ package org.candour.casework.request;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.casework.store.StoredCalendar;
 import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.casework.store.policy.PolicyText;
@@ -20,14 +21,19 @@ public interface PolicyTexts {
   /** The frameworks that ship with the product, by partnership id, as text. */
   Map<String, Octets> shipped();
 
-  /** What was shipped for a partnership before that, the first version first. */
-  default List<Octets> shippedBefore(PartnershipId partnership) {
-    return List.of();
+  /**
+   * The bundled version that a partnership's policy derives from, if a newer one exists.
+   *
+   * @param published the texts of the partnership's versions, the latest first
+   */
+  default Optional<Integer> outdatedBundledVersion(
+      PartnershipId partnership, List<String> published) {
+    return Optional.empty();
   }
 
-  /** A shipped text that takes effect on another day and is the same in all else. */
-  default Octets inForceFrom(Octets text, LocalDate day) {
-    return text;
+  /** Applies to a policy what the bundled framework has changed since the given version of it. */
+  default BundledUpdate bundledUpdate(PartnershipId partnership, int since, PolicyText policy) {
+    throw new IllegalArgumentException("No framework is bundled for " + partnership);
   }
 
   /** What a new partnership may begin with. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.casework.request.BundledUpdate;
 import org.candour.casework.request.FirstVersion;
 import org.candour.casework.request.PolicyTemplate;
 import org.candour.casework.request.PolicyTexts;
@@ -56,16 +57,18 @@ public class PublishedPolicies implements PolicyTexts {
   }
 
   @Override
-  public List<Octets> shippedBefore(PartnershipId partnership) {
-    return Catalogue.partnerships().contains(partnership)
-        ? IntStream.range(1, Catalogue.newest(partnership))
-            .mapToObj(version -> Octets.of(Catalogue.text(partnership, version)))
-            .toList()
-        : List.of();
+  public Optional<Integer> outdatedBundledVersion(
+      PartnershipId partnership, List<String> published) {
+    return BundledUpdates.outdatedVersion(partnership, published);
   }
 
   @Override
-  public Octets inForceFrom(Octets text, LocalDate day) {
+  public BundledUpdate bundledUpdate(PartnershipId partnership, int since, PolicyText policy) {
+    return BundledUpdates.apply(partnership, since, policy);
+  }
+
+  /** Earlier releases published a bundled text with another date and no other change. */
+  private static Octets inForceFrom(Octets text, LocalDate day) {
     return Octets.utf8(IN_FORCE.matcher(text.utf8()).replaceFirst("in force from: " + day));
   }
 
@@ -137,10 +140,12 @@ public class PublishedPolicies implements PolicyTexts {
       text = clash.mineOn(text);
     }
     return new Merged(
-        text,
-        merge.clashes().stream()
-            .map(one -> new Clash(one.path(), shown(one.theirs()), shown(one.mine())))
-            .toList());
+        BundledUpdates.mergeMarker(base, mine, text),
+        merge.clashes().stream().map(PublishedPolicies::clash).toList());
+  }
+
+  static Clash clash(Merge.Clash clash) {
+    return new Clash(clash.path(), shown(clash.theirs()), shown(clash.mine()));
   }
 
   @Override

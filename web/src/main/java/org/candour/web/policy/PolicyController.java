@@ -51,7 +51,12 @@ public class PolicyController {
         "policy/policy.vm",
         Page.of(caller, MenuSection.POLICY, PolicyPage.TITLE),
         PolicyPage.of(PlainPolicy.of(caller.framework()), next(caller), warnings(caller))
-            .leadingTo(doors(caller), caller.runs() ? policy(caller) + "/draft/part" : ""));
+            .leadingTo(doors(caller), caller.runs() ? policy(caller) + "/draft/part" : "")
+            .withUpdate(update(caller)));
+  }
+
+  private String update(Caller caller) {
+    return casework.policyUpdates().isAvailable(caller.who()) ? policy(caller) + "/update" : "";
   }
 
   /** The business unit changes it; everybody sees its versions. */

@@ -32,6 +32,7 @@ import org.candour.web.shared.RuleLink;
  * @param names whom the names in the chapters mean
  * @param doors what can be done with it: changing it, its versions
  * @param change where its sentences are changed; empty for whoever may not
+ * @param update the URL of the offer of a newer bundled version; empty when there is none
  * @param chapters each below the one it belongs to
  */
 public record PolicyPage(
@@ -43,7 +44,8 @@ public record PolicyPage(
     List<ChapterView> chapters,
     List<GlossaryView> names,
     List<Link> doors,
-    String change) {
+    String change,
+    String update) {
   static final String TITLE = "Your policy in plain words";
 
   /** Something in the document to look at, which stops nothing. */
@@ -116,7 +118,22 @@ public record PolicyPage(
   /** The same with what can be done with it, and where each of its sentences is changed. */
   PolicyPage leadingTo(List<Link> others, String part) {
     return new PolicyPage(
-        version, next, readings, warnings, about, chapters, names, List.copyOf(others), part);
+        version,
+        next,
+        readings,
+        warnings,
+        about,
+        chapters,
+        names,
+        List.copyOf(others),
+        part,
+        update);
+  }
+
+  /** The same with a link to the offer of a newer bundled version. */
+  PolicyPage withUpdate(String url) {
+    return new PolicyPage(
+        version, next, readings, warnings, about, chapters, names, doors, change, url);
   }
 
   /** A policy in sentences. */
@@ -133,6 +150,7 @@ public record PolicyPage(
         chapters,
         glossaries.subList(1, glossaries.size()),
         List.of(),
+        "",
         "");
   }
 

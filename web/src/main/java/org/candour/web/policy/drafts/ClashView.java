@@ -24,10 +24,15 @@ public record ClashView(String part, String newest, String mine) {
    * @param newest the text that has theirs; the draft has what would be saved
    */
   static List<ClashView> all(DraftView draft, String newest) {
-    Optional<Manuscript> text = Manuscript.of(draft.policy().text());
+    return between(draft.clashes(), newest, draft.policy().text());
+  }
+
+  /** The same for any two texts. */
+  static List<ClashView> between(List<PolicyTexts.Clash> clashes, String newest, String other) {
+    Optional<Manuscript> text = Manuscript.of(other);
     Optional<PlainPolicy> theirs = ReadDraft.policy(newest, Posted.unknown());
-    Optional<PlainPolicy> mine = ReadDraft.policy(draft.policy().text(), Posted.unknown());
-    return draft.clashes().stream()
+    Optional<PlainPolicy> mine = ReadDraft.policy(other, Posted.unknown());
+    return clashes.stream()
         .map(
             one ->
                 one.path().isEmpty() || text.isEmpty()

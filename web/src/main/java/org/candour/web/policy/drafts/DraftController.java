@@ -125,6 +125,8 @@ public class DraftController {
     String draft = said.text("draft");
     return switch (said.text("do")) {
       case "begin" -> begin(said.text("version"));
+      case "begin-update" ->
+          new Command.BeginWithBundledVersion(number(said.text("bundled")).orElse(0));
       case "aside" -> new Command.SetDraftAside(draft);
       case "throw-away" ->
           new Command.ThrowAwayDrafts(

@@ -1,5 +1,6 @@
 package org.candour.web.policy.drafts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,10 +19,12 @@ import org.candour.body.Actor;
 import org.candour.casework.policy.AsideDraft;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.policy.Kept;
+import org.candour.casework.policy.PolicyUpdateService;
 import org.candour.casework.policy.TemplateView;
 import org.candour.casework.policy.Undoing;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.policy.VersionView.Stands;
+import org.candour.casework.request.BundledUpdate;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.store.policy.ChangedSentence;
@@ -147,6 +150,26 @@ class DraftPagesTest {
 
   private static String page(String template, Object view) {
     return Render.page("policy/drafts/" + template, PolicyAddress.page(caller(), "Title"), view);
+  }
+
+  @Test
+  void offer_an_update_with_its_changes_and_the_wording_that_is_kept() {
+    BundledUpdate update =
+        new BundledUpdate(
+            4,
+            List.of("Fourth version."),
+            policy().text(),
+            policy(),
+            List.of(new PolicyTexts.Clash("name", "Our name", "Their name")));
+    PolicyUpdateService.Offer offer = new PolicyUpdateService.Offer(2, policy(), update, CHANGES);
+
+    assertThat(page("update.vm", PolicyUpdatePage.of(caller(), offer, false)))
+        .contains("Update 4 is available for version 2", "Fourth version.", "Quorum: three")
+        .contains("Our name", "Their name", "name=\"bundled\" value=\"4\"");
+    assertThat(page("update.vm", PolicyUpdatePage.of(caller(), offer, true)))
+        .contains("A draft is already open")
+        .doesNotContain("begin-update");
+    assertThat(page("update.vm", PolicyUpdatePage.none())).contains("No update is available");
   }
 
   @Test

@@ -1,0 +1,65 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.edge.ApiCallers;
+import org.candour.api.json.JsonBody;
+import org.candour.api.problem.Stopped;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Who;
+import org.candour.casework.policy.PolicyUpdateService;
+import org.candour.casework.store.policy.ChangedSentence;
+import org.candour.edge.Pace;
+import org.candour.edge.Paced;
+
+/** The offer of a newer bundled version of the partnership's framework. */
+@Path("partnerships/{partnership}/policy/update")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PolicyUpdateResource {
+  @Inject ApiCallers callers;
+  @Inject Casework casework;
+
+  /** The offer with its differences, for those who may see drafts. */
+  @GET
+  @Paced(Pace.POLICY)
+  public UpdateResponse get(@PathParam("partnership") String partnership) {
+    Who who = callers.caller(partnership).who();
+    if (!casework.drafts().sees(who)) {
+      throw Stopped.notFound();
+    }
+    return new UpdateResponse(casework.policyUpdates().offer(who).map(OfferResponse::of));
+  }
+
+  /** The offer, which is absent when the policy is up to date or has no bundled framework. */
+  public record UpdateResponse(Optional<OfferResponse> offer) implements JsonBody {}
+
+  /** What a draft begun with this bundled version would change. */
+  public record OfferResponse(
+      int bundled,
+      int basedOn,
+      List<String> notes,
+      List<ChangedSentence> changes,
+      List<ConflictResponse> conflicts) {
+    static OfferResponse of(PolicyUpdateService.Offer offer) {
+      return new OfferResponse(
+          offer.update().version(),
+          offer.basedOn(),
+          offer.update().notes(),
+          offer.changes(),
+          offer.update().conflicts().stream()
+              .map(clash -> new ConflictResponse(clash.path(), clash.newest(), clash.mine()))
+              .toList());
+    }
+  }
+
+  /** A part that both changed. The draft keeps the partnership's own value. */
+  public record ConflictResponse(String path, String own, String bundled) {}
+}

@@ -1,0 +1,47 @@
+package org.candour.web.policy.drafts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.casework.Casework;
+import org.candour.casework.request.Caller;
+import org.candour.edge.Pace;
+import org.candour.edge.Paced;
+import org.candour.web.shared.PageCallers;
+import org.candour.web.shared.Pages;
+
+/** Shows what a newer bundled version would change, before it is taken as a draft. */
+@Path("p/{partnership}/policy/update")
+@Controller
+@RequestScoped
+public class PolicyUpdateController {
+  @Inject Casework casework;
+  @Inject PageCallers callers;
+  @Inject Pages pages;
+
+  @GET
+  @Paced(Pace.POLICY)
+  public Response show(
+      @PathParam("partnership") String partnership, @Context SecurityContext security) {
+    Caller caller = callers.enter(partnership, security);
+    if (!casework.drafts().sees(caller.who())) {
+      throw new NotFoundException();
+    }
+    boolean draftOpen = casework.drafts().open(caller.who()).isPresent();
+    return pages.show(
+        "policy/drafts/update.vm",
+        PolicyAddress.page(caller, "Policy update"),
+        casework
+            .policyUpdates()
+            .offer(caller.who())
+            .map(offer -> PolicyUpdatePage.of(caller, offer, draftOpen))
+            .orElseGet(PolicyUpdatePage::none));
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.web.policy.drafts;
+
+import java.util.List;
+import org.candour.casework.policy.PolicyUpdateService;
+import org.candour.casework.request.BundledUpdate;
+import org.candour.casework.request.Caller;
+
+/**
+ * The offer of a newer bundled version.
+ *
+ * @param bundled its number; 0 when nothing is on offer
+ * @param basedOn the partnership's version that it would change
+ * @param draft the URL of the draft page, which also receives the form
+ * @param runs whether the user may begin a draft
+ * @param draftOpen whether another draft must be set aside first
+ */
+public record PolicyUpdatePage(
+    int bundled,
+    int basedOn,
+    List<String> notes,
+    List<ChangeView> changes,
+    List<ClashView> conflicts,
+    String draft,
+    boolean runs,
+    boolean draftOpen) {
+  static PolicyUpdatePage of(Caller caller, PolicyUpdateService.Offer offer, boolean draftOpen) {
+    BundledUpdate update = offer.update();
+    return new PolicyUpdatePage(
+        update.version(),
+        offer.basedOn(),
+        update.notes(),
+        ChangeView.all(offer.changes()),
+        update.conflicts().isEmpty()
+            ? List.of()
+            : ClashView.between(update.conflicts(), offer.current().text(), update.bundled()),
+        PolicyAddress.draft(caller),
+        caller.runs(),
+        draftOpen);
+  }
+
+  static PolicyUpdatePage none() {
+    return new PolicyUpdatePage(0, 0, List.of(), List.of(), List.of(), "", false, false);
+  }
+}
