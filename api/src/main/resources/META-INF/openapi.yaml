@@ -6557,7 +6557,7 @@ components:
         refused: { type: boolean, description: Whether it was not shown to them. }
     AgencyReturn:
       type: object
-      required: [reference, review, step, name, agency, agencyName, answers, asks, saved, agreedFirst, colleagues]
+      required: [reference, review, step, name, agency, agencyName, answers, asks, readers, saved, agreedFirst, colleagues]
       additionalProperties: false
       properties:
         reference: { type: string }
@@ -6568,6 +6568,7 @@ components:
         agencyName: { type: string }
         answers: { type: array, description: "How it may be answered. Empty: it is answered or not.", items: { $ref: "#/components/schemas/StepOutcome" } }
         asks: { type: array, items: { $ref: "#/components/schemas/Ask" } }
+        readers: { type: array, description: The roles and bodies that will be able to read the return once it is sent., items: { type: string } }
         words: { type: string, description: What the business unit adds. }
         saved: { type: array, description: What is saved and not sent., items: { $ref: "#/components/schemas/SavedAnswer" } }
         sent: { $ref: "#/components/schemas/SentReturn" }

@@ -151,12 +151,14 @@ record WorkLists(Request request) {
 
   /** Whose lists these are. */
   OpenTo to() {
-    return OpenTo.of(
-        Engine.standing(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    OpenTo to =
+        OpenTo.of(
+            Engine.standing(
+                request.data().history(),
+                request.data().appointments(),
+                request.person(),
+                request.now()));
+    return to.everyCase() ? to : to.owing(mine());
   }
 
   private List<Lists.RequestRow> requests(OpenTo to) {

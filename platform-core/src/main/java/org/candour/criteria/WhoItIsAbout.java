@@ -22,6 +22,8 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
           "name|(?=.*\\bnames?\\b).*\\b(child|baby|infant|adult|person|subject)s?\\b.*|.*\\bknown-as\\b.*");
 
   private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
+  private static final Pattern IDENTIFIER =
+      Pattern.compile("((home|child|adult|person|subject)-)?(address|postcode|sex|nhs-number)");
   private static final Pattern BETWEEN = Pattern.compile("[\\s\\p{Pd}]+");
 
   /** The most letters of all names together that a list keeps. */
@@ -29,6 +31,13 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
 
   public WhoItIsAbout {
     names = List.copyOf(names);
+  }
+
+  /** Whether an agency needs this fact to find the person in its own records. */
+  public static boolean identifies(String fact) {
+    return NAME.matcher(fact).matches()
+        || BORN.matcher(fact).matches()
+        || IDENTIFIER.matcher(fact).matches();
   }
 
   /** Nobody who is known by name. */

@@ -3,6 +3,7 @@ package org.candour.pathway;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Criterion;
 import org.candour.criteria.Facts;
@@ -29,6 +30,11 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
   /** Who settles it first in a case with these facts; nobody while that is not known. */
   public Optional<Owner> settles(Facts facts) {
     return from(1, facts).flatMap(Reached::owner);
+  }
+
+  /** Everyone who may hear a disagreement, at any stage and in any case. */
+  public Stream<Owner> owners() {
+    return rungs.stream().flatMap(rung -> rung.routes().stream()).map(Route::owner);
   }
 
   /**

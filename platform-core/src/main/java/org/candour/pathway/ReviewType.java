@@ -131,6 +131,11 @@ public record ReviewType(
     return StepList.of(steps).from(step);
   }
 
+  /** Whether one step comes before another, directly or through further steps. */
+  public boolean precedes(String earlier, String later) {
+    return !earlier.equals(later) && from(earlier).contains(later);
+  }
+
   /** The steps with a limit that is to have passed before this one may come. */
   public List<Step> aheadOf(String step) {
     return StepList.of(steps).aheadOf(step);

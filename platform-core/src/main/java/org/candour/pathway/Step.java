@@ -45,6 +45,21 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         : Sequel.none();
   }
 
+  /**
+   * Whether its owner has to read the whole review: to decide, to endorse, or to carry the review
+   * out. Sending a notice, or answering for one agency, needs less.
+   */
+  default boolean needsWholeReview() {
+    if (!(this instanceof Obligation duty)) {
+      return true;
+    }
+    boolean named =
+        owner() instanceof Owner.HolderOf
+            || owner() instanceof Owner.OfBody
+            || owner() instanceof Owner.ChairOf;
+    return named && duty.tells().isEmpty();
+  }
+
   /** Whether it may come to something that ends the review. */
   default boolean mayClose() {
     if (this instanceof Decision its) {

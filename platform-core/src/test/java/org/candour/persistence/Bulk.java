@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import org.candour.casework.store.CaseOpenings;
 import org.candour.persistence.sql.SqlFailure;
 
 /** Many open cases at once, each with two due rows, written as the store writes them. */
@@ -22,7 +23,9 @@ final class Bulk {
           add(subject, db.here().value(), id);
           add(open, db.here().value(), id, "B-" + i, at(i), at(i));
           add(party, db.here().value(), id, "agency:council");
-          add(party, db.here().value(), id, i % 2 == 0 ? "body:panel@1" : "body:forum@1");
+          String body = i % 2 == 0 ? "body:panel@1" : "body:forum@1";
+          add(party, db.here().value(), id, body);
+          add(party, db.here().value(), id, CaseOpenings.READS + "review:" + body);
           add(due, db.here().value(), id, 1, "lead-" + i % 50, at(i));
           add(due, db.here().value(), id, 2, "lead-" + i % 50, at(i + 1));
         }

@@ -17,6 +17,7 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.casework.access.AccessService;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
@@ -45,6 +46,8 @@ import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
 import org.candour.printing.Passage;
 import org.candour.printing.PdfChecker;
 import org.candour.proof.Octets;
+import org.candour.tenancy.PersonId;
+import org.candour.time.Civil;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +98,25 @@ class PacksTest {
     /** It goes by the time of a later minute. */
     Ground later(int minutes) {
       return new Ground(panel.minutes(minutes), reference, of);
+    }
+
+    /** A request can be made only by a person without access, so the contact is removed first. */
+    void grantsAccess(String name) {
+      PersonId person = panel.who(name).person();
+      AccessService access = panel.casework().access();
+      done(
+          access.on(
+              panel.who("manager"),
+              reference,
+              new Command.EndPart(person, "council"),
+              Terms.now()));
+      done(access.ask(panel.who(name), reference, "An audit.", Terms.now()));
+      done(
+          access.on(
+              panel.who("manager"),
+              reference,
+              new Command.GiveAccess(person, Civil.dayOf(panel.now()).plusDays(7)),
+              Terms.now()));
     }
 
     PackDesk desk() {
@@ -202,6 +224,10 @@ class PacksTest {
   void shows_everybody_what_they_may_read_and_keeps_the_numbers(TestStore db) throws IOException {
     Ground ground = Ground.on(db);
     ground.makes();
+    assertTrue(
+        ground.desk().view(ground.panel().who("clerk"), ground.of(), 1).isEmpty(),
+        "an agency contact reads no pack");
+    ground.grantsAccess("clerk");
     Part returned = ground.part("manager", "Return what you hold");
     assertEquals(returned.place(), ground.part("clerk", "Return what you hold").place());
     PackView clerk = ground.seenBy("clerk", 1);

@@ -15,6 +15,7 @@ import org.candour.time.When;
  *
  * @param answers how it may be answered; empty: it is answered or not
  * @param asks what is asked besides
+ * @param readers who will be able to read it once it is sent
  * @param words what the business unit adds
  * @param saved what is saved and not sent
  * @param sent what was sent, as long as it is not taken back
@@ -31,6 +32,7 @@ public record ReturnBody(
     String agencyName,
     List<AnswerBody> answers,
     List<AskBody> asks,
+    List<String> readers,
     Optional<String> words,
     List<SavedBody> saved,
     Optional<SentBody> sent,
@@ -85,6 +87,7 @@ public record ReturnBody(
         view.agencyName(),
         view.duty().answers().stream().map(ReturnBody::of).toList(),
         view.asks().stream().map(AskBody::of).toList(),
+        view.readers(),
         view.words(),
         view.saved().stream()
             .map(one -> new SavedBody(one.field(), one.value(), one.by(), one.at(), one.number()))

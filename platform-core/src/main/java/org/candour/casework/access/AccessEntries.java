@@ -125,7 +125,7 @@ record AccessEntries(CaseEntries cases) {
             CaseViews.title(opened.assessment().facts(), reference),
             agencies,
             keeps ? readers(opened, record) : List.of(),
-            keeps ? waiting(record) : List.of(),
+            answers ? waiting(record) : List.of(),
             keeps ? excluded(record) : List.of(),
             keeps ? new TreeMap<>(change().data().names()) : Map.of(),
             answers,

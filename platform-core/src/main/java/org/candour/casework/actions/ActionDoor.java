@@ -1,6 +1,8 @@
 package org.candour.casework.actions;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,13 +14,13 @@ import org.candour.casework.store.actions.ActionItem;
 import org.candour.casework.store.actions.ActionsFor;
 import org.candour.engine.Engine;
 import org.candour.engine.access.Standing;
+import org.candour.engine.access.Visibility;
 import org.candour.engine.actions.ActionPlan;
-import org.candour.engine.actions.ActionStanding;
 import org.candour.engine.involved.ActionOwners;
 import org.candour.engine.ruling.Authority;
 
 /**
- * Which actions somebody may see: all of a case that opens for them, and of any other those that
+ * Which actions somebody may see: those in their view of a case, and of any other case those that
  * are theirs to do. Nothing else of that case comes with them.
  */
 public record ActionDoor(Request request) {
@@ -36,25 +38,46 @@ public record ActionDoor(Request request) {
   public Optional<Seen> open(CaseRow row) {
     Optional<Request.Opened> opened = request.open(row).filter(its -> its.undeclared().isEmpty());
     PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
-    ActionPlan plan = loaded.assessment().plan();
+    Visibility visibility =
+        Engine.visibility(loaded.caseFile(), loaded.assessment(), request.person());
     if (opened.isPresent()) {
-      return Optional.of(new Seen(row, loaded, true, plan));
+      return Optional.of(
+          new Seen(row, loaded, true, visibility.of(loaded.assessment()).assessment().plan()));
     }
-    ActionOwners owners = ActionOwners.of(loaded.caseFile(), authority());
-    List<ActionStanding> theirs =
-        plan.actions().stream().filter(one -> owners.has(request.person(), one)).toList();
-    return theirs.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Seen(row, loaded, false, new ActionPlan(List.of(), theirs)));
+    ActionPlan own = visibility.ownActions();
+    return own.isEmpty() ? Optional.empty() : Optional.of(new Seen(row, loaded, false, own));
   }
 
   private Authority authority() {
     return Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 
-  /** The same in a list: those of any case that open for them. */
+  /** The same across all cases. The projection finds the candidates; each case's view decides. */
   public List<ActionItem> list(ActionFilter filter) {
-    return request.tx().actions().list(request.partnership(), lists(), filter);
+    List<ActionItem> candidates =
+        request.tx().actions().list(request.partnership(), lists(), filter);
+    if (request.caller().runs()) {
+      return candidates;
+    }
+    Map<String, ActionPlan> plans = new HashMap<>();
+    return candidates.stream()
+        .filter(
+            item ->
+                plans
+                    .computeIfAbsent(item.row().caseId(), this::plan)
+                    .action(item.row().action())
+                    .isPresent())
+        .toList();
+  }
+
+  private ActionPlan plan(String caseId) {
+    return request
+        .tx()
+        .cases()
+        .byId(request.partnership(), caseId)
+        .flatMap(this::open)
+        .map(Seen::plan)
+        .orElseGet(ActionPlan::none);
   }
 
   private ActionsFor lists() {

@@ -56,7 +56,15 @@ public record CaseEntries(Change change) {
   /** Appends what the engine admits; refused: nothing is written. */
   public Grown append(CaseRow row, PartnershipData.Journal journal, List<Happening> what) {
     Proposal proposal = change.proposal(what).notBefore(journal.entries());
-    return write(row, journal, Change.admitted(ruling(row, journal, proposal)));
+    Ruling ruling = ruling(row, journal, proposal);
+    if (ruling instanceof Ruling.Refused refused && !change.caller().runs()) {
+      CaseFile caseFile = change.data().asCaseFile(row.id(), journal);
+      Assessment now = Engine.assess(caseFile, proposal.now(), proposal.now());
+      throw new Undone(
+          new Outcome.Refused<>(
+              Engine.visibility(caseFile, now, change.person()).refusal(what, refused.reasons())));
+    }
+    return write(row, journal, Change.admitted(ruling));
   }
 
   /** The same where values are erased by it: the case, read again. */

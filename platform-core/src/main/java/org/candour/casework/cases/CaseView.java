@@ -17,6 +17,7 @@ import org.candour.framework.History;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.pathway.Access;
+import org.candour.pathway.ReviewType;
 import org.candour.rule.Reason;
 import org.candour.wording.CaseEntryWords;
 
@@ -34,6 +35,7 @@ import org.candour.wording.CaseEntryWords;
  * @param theirs what of that which the case offers is for this person to do
  * @param papers the papers of its reviews, with who may see each
  * @param toDeclare what this person has to declare before anything of the case is shown
+ * @param limited the reviews that this person does not read in full
  * @param keeping what this person may say about who opens the case
  * @param tag changes with every entry: an act that rests on this view sends it back
  */
@@ -55,9 +57,11 @@ public record CaseView(
     List<Theirs> theirs,
     List<PaperStanding> papers,
     List<Access.Declaration> toDeclare,
+    Set<String> limited,
     Keeping keeping,
     String tag) {
   public CaseView {
+    limited = Set.copyOf(limited);
     history = List.copyOf(history);
     unseen = List.copyOf(unseen);
     withheld = List.copyOf(withheld);
@@ -105,8 +109,19 @@ public record CaseView(
         List.copyOf(Theirs.all(assessment)),
         papers,
         toDeclare,
+        Set.of(),
         keeping,
         tag);
+  }
+
+  /** Whether this person reads a review in full, with its returns, packs and deliberations. */
+  public boolean reads(String review) {
+    return !limited.contains(review);
+  }
+
+  /** Whether this person reads no review in full, and so sees only their own part in the case. */
+  public boolean isLimited() {
+    return !reads(ReviewType.OF_CASE);
   }
 
   /** The day on which it was erased as past its time, if it was. */

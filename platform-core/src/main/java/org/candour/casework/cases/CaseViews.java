@@ -67,6 +67,7 @@ public record CaseViews(Request request) {
         new WhenRead<>(() -> List.copyOf(Engine.theirs(caseFile, assessment, person))),
         visible.papers(),
         visible.toDeclare(),
+        visible.limited(),
         keeping(caseFile, current),
         JournalWriter.tag(journal.head()).hex());
   }
@@ -99,8 +100,9 @@ public record CaseViews(Request request) {
   }
 
   private static boolean isSeen(CaseView.MeetingLink link, VisibleCase visible) {
-    return visible.unseen().stream()
-        .noneMatch(u -> u.review().equals(link.review()) && u.step().id().equals(link.step()));
+    return !visible.limited().contains(link.review())
+        && visible.unseen().stream()
+            .noneMatch(u -> u.review().equals(link.review()) && u.step().id().equals(link.step()));
   }
 
   public static String title(Facts facts, String reference) {

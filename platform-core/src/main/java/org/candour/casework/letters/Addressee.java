@@ -25,6 +25,7 @@ public record Addressee(LetterKind kind, ReviewStanding review, String agency, S
     List<ReviewStanding> reviews = view.assessment().reviews();
     return Stream.iterate(reviews.size() - 1, at -> at >= 0, at -> at - 1)
         .map(reviews::get)
+        .filter(review -> view.reads(review.review()))
         .flatMap(review -> of(view, review))
         .toList();
   }

@@ -11,8 +11,8 @@ import org.candour.printing.WrittenPaper;
 import org.candour.time.Civil;
 
 /**
- * Letters from a case, for whoever opens it. What is written is kept nowhere here: it is a file to
- * be finished. That it was taken is recorded as a reading.
+ * Letters from a case, for the full readers of a review. What is written is kept nowhere here: it
+ * is a file to be finished. That it was taken is recorded as a reading.
  */
 public record LetterService(QueryRunner queries) {
 
@@ -58,6 +58,6 @@ public record LetterService(QueryRunner queries) {
 
   /** Nothing of a case is written down before what is asked first has been declared. */
   private static Optional<CaseView> seen(CaseView view) {
-    return Optional.of(view).filter(its -> its.toDeclare().isEmpty());
+    return Optional.of(view).filter(its -> its.toDeclare().isEmpty() && !its.isLimited());
   }
 }

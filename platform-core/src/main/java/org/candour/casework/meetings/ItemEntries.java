@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.Outcome;
 import org.candour.casework.request.PartnershipData;
+import org.candour.casework.request.Request;
+import org.candour.casework.request.Undone;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.MeetingItemRow;
@@ -24,6 +27,7 @@ import org.candour.journal.Subject;
 import org.candour.pathway.Ladder;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
+import org.candour.rule.Reason;
 
 /**
  * Acts on the items of one meeting. Each may append to the journal of the body and to that of the
@@ -36,7 +40,17 @@ record ItemEntries(
     PartnershipData.Journal journal) {
 
   PartnershipData.Journal list(Command.ListItem it) {
-    CaseRow row = work.cases().find(it.reference()).row();
+    Request.Opened opened = work.cases().find(it.reference());
+    CaseRow row = opened.row();
+    // Listing a review makes the body's members its readers, so only a reader may list it.
+    if (opened.assessment().review(it.review()).isPresent()
+        && !work.change().request().reads(row.id(), it.review())) {
+      throw new Undone(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.authority("This review has not been passed to you yet.")
+                      .toMend("Ask the business unit to put it on the agenda."))));
+    }
     String item = Ids.next(work.now());
     Happening listed =
         new Happening.ItemListed(standing.meeting(), item, row.id(), it.review(), it.step());

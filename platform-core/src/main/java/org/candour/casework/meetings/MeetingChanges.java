@@ -23,6 +23,7 @@ import org.candour.engine.progress.StepStanding;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.journal.Subject;
+import org.candour.pathway.ReviewType;
 import org.candour.rule.Reason;
 import org.candour.time.When;
 
@@ -157,7 +158,7 @@ record MeetingChanges(
 
   /** Whoever may not open the case is told of the rule, and nothing of the case. */
   private Reason ofCase(CaseRow row, Reason reason) {
-    return work.change().request().opens(row.id())
+    return work.change().request().reads(row.id(), ReviewType.OF_CASE)
         ? new Reason(
             reason.kind(),
             "Case " + row.reference() + ": " + reason.says(),

@@ -2,7 +2,6 @@ package org.candour.casework.meetings;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
 import org.candour.criteria.WhoItIsAbout;
 import org.candour.engine.Engine;
+import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
@@ -95,7 +95,7 @@ record MeetingViews(Request request) {
    */
   private boolean seesFiles(MeetingStanding whole, BodyFile bodyFile) {
     return keeps(whole)
-        && whole.items().stream().allMatch(item -> request.opens(item.caseId()))
+        && whole.items().stream().allMatch(item -> request.reads(item.caseId(), item.review()))
         && unseen(whole, bodyFile).isEmpty();
   }
 
@@ -149,7 +149,6 @@ record MeetingViews(Request request) {
       List<Invitee> expected) {
     Body body = framework.body(standing.body()).orElseThrow();
     Map<String, String> names = request.data().names();
-    Set<Long> shown = new HashSet<>();
     return new MeetingView(
         request.caller(),
         framework,
@@ -158,10 +157,8 @@ record MeetingViews(Request request) {
         candidates(framework, body, standing, bodyFile, names),
         labels(standing, bodyFile),
         names,
-        journal.entries().stream()
-            .filter(entry -> entry.what().attaches().isEmpty()) // files have a list of their own
-            .filter(entry -> shown(entry, standing, shown))
-            .toList(),
+        new BodyVisibility(request.person(), keeps(standing))
+            .history(journal.entries(), entry -> shown(entry, standing)),
         JournalWriter.tag(journal.head()).hex(),
         Engine.agenda(framework, standing.body(), standing.startsAt().day()),
         request.data().calendar().closed(standing.startsAt().day()),
@@ -192,29 +189,21 @@ record MeetingViews(Request request) {
   }
 
   /** Entries of this meeting, but those about items that are not shown. */
-  private static boolean shown(Entry entry, MeetingStanding standing, Set<Long> ofMeeting) {
-    if (entry.what() instanceof Happening.Corrected corrected) {
-      return ofMeeting.contains(corrected.place());
-    }
+  private static boolean shown(Entry entry, MeetingStanding standing) {
     if (!VisibleItems.meeting(entry.what()).equals(Optional.of(standing.meeting()))) {
       return false;
     }
-    boolean shown =
-        VisibleItems.item(entry.what())
-            .map(
-                item ->
-                    standing.item(item).isPresent()
-                        && (!(entry.what() instanceof Happening.ItemConcluded)
-                            || standing
-                                .item(item)
-                                .flatMap(ItemStanding::concluded)
-                                .filter(MeetingStanding.NOT_SHOWN::equals)
-                                .isEmpty()))
-            .orElse(true);
-    if (shown) {
-      ofMeeting.add(entry.place());
-    }
-    return shown;
+    return VisibleItems.item(entry.what())
+        .map(
+            item ->
+                standing.item(item).isPresent()
+                    && (!(entry.what() instanceof Happening.ItemConcluded)
+                        || standing
+                            .item(item)
+                            .flatMap(ItemStanding::concluded)
+                            .filter(MeetingStanding.NOT_SHOWN::equals)
+                            .isEmpty()))
+        .orElse(true);
   }
 
   private Map<String, MeetingView.CaseLabel> labels(MeetingStanding standing, BodyFile bodyFile) {
@@ -238,7 +227,7 @@ record MeetingViews(Request request) {
   private MeetingView.CaseLabel label(
       String reference, String title, ItemStanding item, BodyFile.CaseSummary summary) {
     Optional<Step> step = type(summary, item.review()).flatMap(type -> type.step(item.step()));
-    boolean opens = request.opens(item.caseId());
+    boolean opens = request.reads(item.caseId(), item.review());
     String initials = opens && declared(item) ? WhoItIsAbout.of(summary.facts()).initials() : "";
     return new MeetingView.CaseLabel(
         reference,
@@ -251,10 +240,9 @@ record MeetingViews(Request request) {
 
   /** Before somebody has declared what is asked of them, nothing of the case is shown. */
   private List<Challenge> challenges(ItemStanding item) {
-    return declared(item)
-        ? Challenge.unanswered(
-            request.data().caseFile(item.caseId(), request.now()).caseFile().journal())
-        : List.of();
+    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    return Challenge.unanswered(
+        Engine.seen(file.caseFile(), file.assessment(), request.person()).journal());
   }
 
   private boolean declared(ItemStanding item) {

@@ -20,8 +20,10 @@ import org.candour.casework.store.PageOfCases;
 import org.candour.casework.store.Store;
 import org.candour.criteria.Facts;
 import org.candour.engine.Engine;
+import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.DutyHistory;
+import org.candour.engine.meetings.Keepers;
 import org.candour.engine.meetings.Recurring;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.ruling.Authority;
@@ -68,6 +70,14 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
   BodyView of(Framework framework, PersonId by, String body, PartnershipData.Journal journal) {
     DutyHistory practice = practice(framework, body, journal.entries());
     List<StandingDuty> duties = duties(framework, body).toList();
+    Authority authority = Authority.at(now, data.history(), data.appointments());
+    boolean member =
+        authority.scrutinises(by)
+            || Keepers.are(by, body, authority)
+            || duties.stream().anyMatch(duty -> mayDo(framework, by, duty));
+    List<Entry> visible =
+        new BodyVisibility(by, member)
+            .history(journal.entries(), entry -> entry.what() instanceof Happening.DutyDone);
     return new BodyView(
         framework,
         body,
@@ -78,8 +88,8 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
         Optional.ofNullable(framework.bodies().get(body))
             .map(its -> its.agenda().items())
             .orElse(List.of()),
-        done(journal.entries(), true),
-        done(journal.entries(), false),
+        done(visible, true),
+        done(visible, false),
         duties.stream().filter(d -> mayDo(framework, by, d)).map(StandingDuty::id).toList(),
         data.names(),
         JournalWriter.tag(journal.head()).hex());

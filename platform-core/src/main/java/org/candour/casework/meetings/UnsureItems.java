@@ -24,7 +24,7 @@ record UnsureItems(Request request, MeetingStanding meeting) {
   Map<String, List<String>> all() {
     Map<String, List<String>> unsure = new HashMap<>();
     for (ItemStanding item : meeting.items()) {
-      if (request.opens(item.caseId())
+      if (request.reads(item.caseId(), item.review())
           && !item.concluded().equals(Optional.of(MeetingStanding.NOT_SHOWN))) {
         PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
         if (Engine.undeclared(file.caseFile(), file.assessment(), request.person()).isEmpty()) {

@@ -10,8 +10,8 @@ import org.candour.journal.Happening;
 import org.candour.time.Civil;
 
 /**
- * Which items of a meeting somebody is told of: those of cases that open for them, and those they
- * are invited to, while the item stands open and the meeting's day is not over. A conflict of
+ * Which items of a meeting somebody is told of: those of reviews that they read in full, and those
+ * they are invited to, while the item stands open and the meeting's day is not over. A conflict of
  * interest beats an invitation too.
  */
 record VisibleItems(Request request) {
@@ -24,7 +24,7 @@ record VisibleItems(Request request) {
   }
 
   boolean told(ItemStanding item, MeetingStanding standing) {
-    return request.opens(item.caseId())
+    return request.reads(item.caseId(), item.review())
         || (invited(item, standing) && !request.kept(item.caseId()));
   }
 

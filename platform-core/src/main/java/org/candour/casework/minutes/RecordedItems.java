@@ -58,7 +58,7 @@ record RecordedItems(RecordedMinutes of) {
         .byId(request.partnership(), item.caseId())
         .flatMap(request::open)
         .map(opened -> new CaseViews(request).ofCase(opened, Optional.empty()))
-        .filter(view -> view.toDeclare().isEmpty())
+        .filter(view -> view.toDeclare().isEmpty() && view.reads(item.review()))
         .filter(
             view ->
                 view.unseen().stream()

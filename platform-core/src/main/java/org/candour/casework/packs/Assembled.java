@@ -70,7 +70,7 @@ record Assembled(
   private static Optional<Assembled> ofReview(
       Request request, CaseView view, String review, Instant made) {
     return view.assessment().reviews().stream()
-        .filter(its -> its.review().equals(review))
+        .filter(its -> its.review().equals(review) && view.reads(review))
         .findFirst()
         .map(
             its ->

@@ -2,6 +2,7 @@ package org.candour.casework.record;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.cases.Relevant;
 import org.candour.casework.request.PartnershipData;
@@ -19,6 +21,7 @@ import org.candour.casework.store.StoredFramework;
 import org.candour.criteria.Facts;
 import org.candour.engine.Engine;
 import org.candour.journal.Entry;
+import org.candour.journal.Happening;
 import org.candour.proof.ExportFiles;
 import org.candour.proof.ExportFiles.Placed;
 import org.candour.proof.ExportFiles.Shown;
@@ -60,7 +63,8 @@ record CaseExport(
         shown.stream()
             .map(Entry::place)
             .filter(place -> !view.partly().contains(place))
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    places.removeAll(withUnprovenErasures(places));
     List<StoredEntry> stored = tx.journals().of(p, view.id());
     List<Shown> entries = new ArrayList<>();
     stored.forEach(
@@ -79,6 +83,23 @@ record CaseExport(
         .put("READ-ME.txt", ReadMe.text(view.reference(), decision.isPresent()))
         .put("summary.txt", new Summary(view, shown, decision, facts(shown), now).text())
         .zip(key);
+  }
+
+  /**
+   * Entries with a value that was erased by an entry that the reader may not see in full. They are
+   * given by their hash too, because the verifier rejects an erasure that the file does not
+   * explain.
+   */
+  private Set<Long> withUnprovenErasures(Set<Long> places) {
+    return data.caseFile(view.id(), now).journal().entries().stream()
+        .filter(entry -> !places.contains(entry.place()))
+        .flatMap(
+            entry ->
+                entry.what() instanceof Happening.ValuesErased erasure
+                    ? erasure.erased().stream()
+                    : Stream.empty())
+        .map(Happening.Erasure::place)
+        .collect(Collectors.toSet());
   }
 
   /** The facts as they were known when it was decided, less what was erased since. */

@@ -94,6 +94,13 @@ public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant 
     return Engine.opens(file.caseFile(), file.assessment(), person()).open();
   }
 
+  /** Whether they have access to the case of this id and read this review of it in full. */
+  public boolean reads(String caseId, String review) {
+    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    return opens(caseId)
+        && Engine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
+  }
+
   /** Whether they have a conflict of interest in the case of this id. */
   public boolean kept(String caseId) {
     PartnershipData.Loaded file = data.caseFile(caseId, now);

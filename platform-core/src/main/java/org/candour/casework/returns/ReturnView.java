@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.casework.cases.CaseView;
 import org.candour.criteria.Value;
+import org.candour.engine.access.ReturnReaders;
 import org.candour.engine.progress.StepStanding;
 import org.candour.form.Ask;
 import org.candour.pathway.Step;
@@ -94,6 +95,20 @@ public record ReturnView(
    *     back
    */
   public record Sent(long place, String by, When when, String answer, Optional<Instant> read) {}
+
+  /** Who will be able to read it once it is sent. */
+  public List<String> readers() {
+    return inCase
+        .assessment()
+        .review(at.review())
+        .map(
+            review ->
+                ReturnReaders.of(
+                    inCase.frameworks().version(review.version()).orElse(inCase.framework()),
+                    review.type(),
+                    at.step()))
+        .orElse(List.of());
+  }
 
   /** The duty that it answers. */
   public Step.Obligation duty() {

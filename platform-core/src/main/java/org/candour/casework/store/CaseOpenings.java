@@ -1,8 +1,10 @@
 package org.candour.casework.store;
 
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.engine.access.Parties;
 import org.candour.engine.involved.AccessRecord;
@@ -17,6 +19,12 @@ import org.candour.tenancy.PersonId;
  */
 public record CaseOpenings(
     List<PartyRow> parties, Set<PersonId> excluded, Map<PersonId, Instant> waiting) {
+  /**
+   * The code of a row that every case has. It also prefixes the rows of full readers, as {@code
+   * reads:review-1:post:chair}. A case without it is projected again at the next start.
+   */
+  public static final String READS = "reads:";
+
   public CaseOpenings {
     parties = List.copyOf(parties);
     excluded = Set.copyOf(excluded);
@@ -26,9 +34,17 @@ public record CaseOpenings(
   public static CaseOpenings of(Parties parties, AccessRecord record) {
     Map<PersonId, Instant> waiting = new java.util.HashMap<>();
     record.waiting().forEach((person, request) -> waiting.put(person, request.asked().start()));
-    return new CaseOpenings(
-        parties.all().stream().map(party -> new PartyRow(party.code(), party.until())).toList(),
-        parties.excluded(),
-        waiting);
+    Set<PartyRow> rows = new LinkedHashSet<>();
+    parties.all().forEach(party -> rows.add(new PartyRow(party.code(), party.until())));
+    rows.add(new PartyRow(READS, Optional.empty()));
+    parties
+        .readers()
+        .forEach(
+            (review, readers) ->
+                readers.forEach(
+                    party ->
+                        rows.add(
+                            new PartyRow(READS + review + ":" + party.code(), party.until()))));
+    return new CaseOpenings(List.copyOf(rows), parties.excluded(), waiting);
   }
 }

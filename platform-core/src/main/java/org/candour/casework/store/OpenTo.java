@@ -12,10 +12,23 @@ import org.candour.tenancy.PersonId;
  * @param everyCase whether they open every case that is not kept from them
  * @param parties the codes of the parties they are of, as {@link org.candour.engine.access.Parties}
  *     has them
+ * @param owes the codes under which they owe tasks. Of a review that they do not read in full, a
+ *     list shows only these deadlines
  */
-public record OpenTo(PersonId person, boolean everyCase, Set<String> parties, LocalDate day) {
+public record OpenTo(
+    PersonId person, boolean everyCase, Set<String> parties, LocalDate day, Set<String> owes) {
   public OpenTo {
     parties = Set.copyOf(parties);
+    owes = Set.copyOf(owes);
+  }
+
+  /** For a list that shows no deadlines. */
+  public OpenTo(PersonId person, boolean everyCase, Set<String> parties, LocalDate day) {
+    this(person, everyCase, parties, day, Set.of());
+  }
+
+  public OpenTo owing(Set<String> codes) {
+    return new OpenTo(person, everyCase, parties, day, codes);
   }
 
   public static OpenTo of(Standing standing) {

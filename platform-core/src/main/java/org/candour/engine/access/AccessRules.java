@@ -1,11 +1,13 @@
 package org.candour.engine.access;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.body.Body;
@@ -75,7 +77,67 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     Map<String, Party> all = new LinkedHashMap<>();
     Stream.concat(now(record).stream(), new FormerOpenings(caseFile).all())
         .forEach(party -> all.putIfAbsent(party.code(), party));
-    return new Parties(List.copyOf(all.values()), record.excluded().keySet());
+    Map<String, List<Party>> listed = new LinkedHashMap<>(readers(record));
+    whole.reviews().stream()
+        .filter(BlindSteps::pendingIn)
+        .forEach(review -> listed.remove(review.review()));
+    return new Parties(List.copyOf(all.values()), listed, record.excluded().keySet());
+  }
+
+  /** The reviews that a person outside the business unit reads in full. */
+  Set<String> reviewsReadBy(PersonId person) {
+    Standing standing =
+        Standing.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
+    AccessRecord record = AccessRecord.of(caseFile.journal());
+    if (record.excluded().containsKey(person)) {
+      return Set.of();
+    }
+    Map<String, List<Party>> readers = readers(record);
+    readers
+        .values()
+        .removeIf(
+            parties ->
+                parties.stream()
+                    .noneMatch(
+                        party ->
+                            party.on(standing.day()) && standing.parties().contains(party.code())));
+    return Set.copyOf(readers.keySet());
+  }
+
+  /** The full readers of each review, besides the business unit and the scrutineer. */
+  private Map<String, List<Party>> readers(AccessRecord record) {
+    AgencyParties agencies = new AgencyParties(caseFile, whole, record);
+    Map<String, List<Party>> readers = new LinkedHashMap<>();
+    whole
+        .reviews()
+        .forEach(review -> readers.put(review.review(), new ArrayList<>(granted(record))));
+    new Concerned(caseFile, whole)
+        .all()
+        .filter(Concern::readsReview)
+        .forEach(
+            concern ->
+                readers
+                    .computeIfAbsent(concern.review().review(), review -> new ArrayList<>())
+                    .addAll(readers(concern, agencies)));
+    return readers;
+  }
+
+  /** A step of the chair's makes the other members readers only if no post is named to chair. */
+  private List<Party> readers(Concern concern, AgencyParties agencies) {
+    List<Party> chairs =
+        concern.owner() instanceof Owner.ChairOf chair ? chair(chair, concern).toList() : List.of();
+    return chairs.isEmpty() ? parties(concern, agencies).toList() : chairs;
+  }
+
+  private static List<Party> granted(AccessRecord record) {
+    return record.given().entrySet().stream()
+        .map(
+            grant ->
+                new Party(
+                    Parties.person(grant.getKey()),
+                    "On request, until " + Civil.words(grant.getValue()),
+                    Optional.of(grant.getValue())))
+        .toList();
   }
 
   /** Whom it concerns now, and who may open it on request. */
@@ -86,16 +148,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
             agencies.referrers(),
             new Concerned(caseFile, whole).all().flatMap(concern -> parties(concern, agencies)))
         .forEach(party -> all.putIfAbsent(party.code(), party));
-    record
-        .given()
-        .forEach(
-            (person, until) ->
-                all.put(
-                    Parties.person(person),
-                    new Party(
-                        Parties.person(person),
-                        "On request, until " + Civil.words(until),
-                        Optional.of(until))));
+    granted(record).forEach(party -> all.put(party.code(), party));
     return all.values();
   }
 

@@ -2,6 +2,7 @@ package org.candour.engine.access;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,11 +13,14 @@ import org.candour.tenancy.PersonId;
  * Lists of cases are kept by them, so that a case is in somebody's list exactly when it opens for
  * them.
  *
+ * @param readers the full readers of each review, whose lists show all of its deadlines. A review
+ *     has none while a pair of blind steps is incomplete, because a deadline can reveal an outcome
  * @param excluded from whom it is kept, whatever they are
  */
-public record Parties(List<Party> all, Set<PersonId> excluded) {
+public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<PersonId> excluded) {
   public Parties {
     all = List.copyOf(all);
+    readers = Map.copyOf(readers);
     excluded = Set.copyOf(excluded);
   }
 

@@ -1,137 +1,165 @@
 package org.candour.engine.access;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.engine.actions.ActionPlan;
 import org.candour.engine.cases.Assessor;
+import org.candour.engine.involved.ActionOwners;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
 import org.candour.engine.progress.ReviewRecord;
 import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
-import org.candour.engine.progress.StepStanding.State;
 import org.candour.engine.progress.Unseen;
 import org.candour.engine.ruling.Authority;
-import org.candour.framework.Framework;
+import org.candour.engine.ruling.KnownEntry;
 import org.candour.journal.Entry;
-import org.candour.journal.Happening.FileAttached;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.ActionAgreed;
+import org.candour.journal.OnAction;
 import org.candour.journal.StepOf;
 import org.candour.pathway.Access;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
+import org.candour.pathway.ReviewType;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * What somebody may not see yet. Where a framework asks for declarations before papers are shown,
- * nothing is seen until they were made. Where it has two steps taken blind to each other, whoever
- * takes one of them sees nothing of the other until both have been taken; whoever takes both sees
- * both. Where it says who may see a paper, the answers that the paper is drawn from are seen by
- * them and by whoever gave them. The business unit, which records for all, sees everything.
+ * Decides what one person may see of a case that they have access to. Pages, the REST API, search,
+ * exports, packs, letters, minutes, emails and webhooks are all built from its result.
+ *
+ * <p>Four filters apply in turn: outstanding declarations hide everything; {@link BlindSteps} hides
+ * the other side of a blind pair; {@link EntryFilter} and {@link AssessmentFilter} apply least
+ * disclosure; and {@link WithheldAnswers} applies the framework's own limits on papers.
+ *
+ * @param now the case at present: a person's current roles also govern a view of the past
  */
 public record Visibility(CaseFile caseFile, Assessment now, PersonId person) {
+  /** Explains to a person who is not a full reader why the case is incomplete. */
+  public static final Reason LEAST_DISCLOSURE =
+      Reason.authority("You can see only the parts of this case that you need for your own tasks.")
+          .toMend("Ask the business unit if you need to see more.");
 
+  /**
+   * Filters a case.
+   *
+   * @param whole the assessment to filter, which may be of an earlier time
+   */
   public VisibleCase of(Assessment whole) {
     List<Access.Declaration> toDeclare = Undeclared.by(person, caseFile, now);
     if (!toDeclare.isEmpty()) {
-      return new VisibleCase(
-          whole.withheld(), List.of(), List.of(), List.of(), Set.of(), List.of(), toDeclare);
+      return VisibleCase.awaiting(toDeclare, whole);
     }
-    WithheldAnswers restricted = new WithheldAnswers(caseFile, now, person);
-    List<Unseen> unseen = whole.reviews().stream().flatMap(this::unseen).toList();
+    CaseReader reader = new CaseReader(caseFile, now, person);
+    BlindSteps blind = new BlindSteps(reader, whole);
+    List<Unseen> unseen = blind.hidden();
     if (unseen.isEmpty()) {
-      return seen(whole, caseFile.journal(), unseen, restricted);
+      return filter(reader, whole, caseFile.journal(), unseen);
     }
-    CaseFile left = caseFile.only(seen(steps(unseen)));
-    Assessment partly = new Assessor(left, whole.knownAt(), whole.about()).assess();
-    return seen(partly.without(unseen), left.journal(), unseen, restricted);
+    CaseFile rest = caseFile.only(blind.without(unseen, caseFile.journal()));
+    Assessment reassessed = new Assessor(rest, whole.knownAt(), whole.about()).assess();
+    return filter(reader, reassessed.without(unseen), rest.journal(), unseen);
   }
 
-  private static VisibleCase seen(
-      Assessment assessment, List<Entry> journal, List<Unseen> unseen, WithheldAnswers restricted) {
-    Set<Long> places = restricted.places(journal);
+  private VisibleCase filter(
+      CaseReader reader, Assessment assessment, List<Entry> journal, List<Unseen> unseen) {
+    WithheldAnswers papers = new WithheldAnswers(caseFile, now, reader);
+    EntryFilter entries = new EntryFilter(reader, now, papers.shared(), journal);
+    Set<Long> restricted = papers.places(entries.visible());
+    List<Entry> visible = papers.shown(entries.visible(), restricted);
+    Set<Long> redacted = union(restricted, entries.redactedPlaces());
+    Assessment narrowed =
+        new AssessmentFilter(caseFile, reader, visible, papers.shared())
+            .apply(
+                assessment.showing(review -> papers.shown(review, restricted)),
+                union(redacted, entries.hiddenPlaces()));
+    Set<String> limited =
+        Stream.concat(
+                Stream.of(ReviewType.OF_CASE), now.reviews().stream().map(ReviewStanding::review))
+            .filter(review -> !reader.reads(review))
+            .collect(Collectors.toUnmodifiableSet());
+    List<Reason> withheld = new ArrayList<>(papers.reasons());
+    if (!limited.isEmpty()) {
+      withheld.add(LEAST_DISCLOSURE);
+    }
     return new VisibleCase(
-        assessment.showing(review -> restricted.shown(review, places), places),
-        restricted.shown(journal, places),
+        narrowed,
+        visible,
         unseen,
-        restricted.reasons(),
-        places,
-        restricted.papers(),
-        List.of());
+        withheld,
+        redacted,
+        papers.papers().stream()
+            .filter(paper -> narrowed.review(paper.review()).isPresent())
+            .toList(),
+        List.of(),
+        limited);
   }
 
-  private Stream<Unseen> unseen(ReviewStanding review) {
-    return caseFile
-        .frameworks()
-        .version(review.version())
-        .filter(framework -> !review.type().blind().isEmpty() && !authority().runs(person))
-        .map(framework -> unseen(review, framework))
-        .orElse(Stream.empty());
+  private static Set<Long> union(Set<Long> some, Set<Long> others) {
+    Set<Long> all = new HashSet<>(some);
+    all.addAll(others);
+    return all;
   }
 
-  private Stream<Unseen> unseen(ReviewStanding review, Framework framework) {
-    return review.steps().stream()
-        .filter(step -> holds(step.step().owner(), framework))
-        .flatMap(
-            step ->
-                review.type().blind().getOrDefault(step.step().id(), Set.of()).stream()
-                    .flatMap(other -> review.step(other).stream())
-                    .filter(other -> !open(step, other))
-                    .filter(other -> !holds(other.step().owner(), framework))
-                    .map(other -> unseen(review, step.step(), other.step())));
+  /** Whether the person is a full reader of a review. They may still have to make declarations. */
+  public boolean reads(String review) {
+    return new CaseReader(caseFile, now, person).reads(review);
   }
 
-  /** Whether both have been taken, or one of them never is. */
-  private static boolean open(StepStanding one, StepStanding other) {
-    return (one.state() == State.MET && other.state() == State.MET)
-        || one.state() == State.NOT_ASKED
-        || other.state() == State.NOT_ASKED;
+  /**
+   * The actions for a person who cannot open the case, or has yet to make their declarations: those
+   * that they own, unless these derive from a step that is blind to them.
+   */
+  public ActionPlan ownActions() {
+    BlindSteps blind = new BlindSteps(new CaseReader(caseFile, now, person), now);
+    List<Entry> journal = blind.without(blind.hidden(), caseFile.journal());
+    ActionPlan plan =
+        now.plan().isEmpty() ? now.plan() : ActionPlan.of(KnownEntry.upTo(now.knownAt(), journal));
+    ActionOwners owners =
+        ActionOwners.of(
+            caseFile, Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments()));
+    return new ActionPlan(
+        List.of(), plan.actions().stream().filter(action -> owners.has(person, action)).toList());
   }
 
-  private static Unseen unseen(ReviewStanding review, Step step, Step other) {
-    return new Unseen(
-        review.review(),
-        other,
-        Reason.of(
-            step.rule(),
-            "“"
-                + other.name()
-                + "” is not shown to you until it and “"
-                + step.name()
-                + "” have both been recorded."));
-  }
-
-  private boolean holds(Owner owner, Framework framework) {
-    Authority then = authority();
-    return owner.isHeldBy(person, then.day(), then.seats(framework, now.facts()));
-  }
-
-  private Authority authority() {
-    return Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
-  }
-
-  static Set<StepOf> steps(List<Unseen> unseen) {
-    Set<StepOf> steps = new HashSet<>();
-    unseen.forEach(u -> steps.add(new StepOf(u.review(), u.step().id())));
-    return steps;
-  }
-
-  /** Without the entries about such a step, and without what corrects one of them. */
-  private List<Entry> seen(Set<StepOf> hidden) {
-    Set<Long> places = new HashSet<>();
-    return caseFile.journal().stream().filter(entry -> isSeen(entry, hidden, places)).toList();
-  }
-
-  private static boolean isSeen(Entry entry, Set<StepOf> hidden, Set<Long> places) {
-    Optional<StepOf> about =
-        entry.what() instanceof FileAttached file ? file.of() : StepOf.in(entry.what());
-    boolean corrects = ReviewRecord.aboutEntry(entry.what()).map(places::contains).orElse(false);
-    boolean left = about.map(hidden::contains).orElse(false) || corrects;
-    if (left) {
-      places.add(entry.place());
+  /**
+   * The reasons for a refusal, as the person may be told them. The engine explains a refusal from
+   * the whole case, so a refused command could otherwise reveal a decision or another agency's
+   * return.
+   */
+  public List<Reason> refusal(List<Happening> attempted, List<Reason> reasons) {
+    VisibleCase visible = of(now);
+    if (attempted.stream().noneMatch(event -> isOutOfSight(event, visible))) {
+      return reasons;
     }
-    return !left;
+    List<Reason> aboutRole =
+        reasons.stream().filter(reason -> reason.kind() == Reason.Kind.AUTHORITY).toList();
+    return aboutRole.isEmpty() ? List.of(LEAST_DISCLOSURE) : aboutRole;
+  }
+
+  private boolean isOutOfSight(Happening event, VisibleCase visible) {
+    if (!visible.toDeclare().isEmpty()) {
+      return false; // only declarations get this far
+    }
+    Optional<Long> amended = ReviewRecord.aboutEntry(event);
+    if (amended.isPresent()) {
+      long place = amended.get();
+      return caseFile.journal().stream().anyMatch(entry -> entry.place() == place)
+          && visible.journal().stream().noneMatch(entry -> entry.place() == place);
+    }
+    if (event instanceof OnAction update && !(event instanceof ActionAgreed)) {
+      return now.plan().action(update.action()).isPresent()
+          && visible.assessment().plan().action(update.action()).isEmpty();
+    }
+    return StepOf.in(event)
+        .filter(step -> has(now, step) && !has(visible.assessment(), step))
+        .isPresent();
+  }
+
+  private static boolean has(Assessment assessment, StepOf step) {
+    return assessment.review(step.review()).flatMap(review -> review.step(step.step())).isPresent();
   }
 }

@@ -19,6 +19,8 @@ import org.candour.rule.Reason;
  * @param papers the papers of its reviews, those that are not for them among them
  * @param toDeclare what they have to declare first; then nothing of the case is shown but that it
  *     is there, with the types of its reviews
+ * @param limited the reviews that they do not read in full, and {@link ReviewType#OF_CASE} if they
+ *     read none
  */
 public record VisibleCase(
     Assessment assessment,
@@ -27,7 +29,8 @@ public record VisibleCase(
     List<Reason> withheld,
     Set<Long> partly,
     List<PaperStanding> papers,
-    List<Access.Declaration> toDeclare) {
+    List<Access.Declaration> toDeclare,
+    Set<String> limited) {
   public VisibleCase {
     journal = List.copyOf(journal);
     unseen = List.copyOf(unseen);
@@ -35,5 +38,18 @@ public record VisibleCase(
     partly = Set.copyOf(partly);
     papers = List.copyOf(papers);
     toDeclare = List.copyOf(toDeclare);
+    limited = Set.copyOf(limited);
+  }
+
+  static VisibleCase awaiting(List<Access.Declaration> toDeclare, Assessment whole) {
+    return new VisibleCase(
+        whole.withheld(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Set.of(),
+        List.of(),
+        toDeclare,
+        Set.of());
   }
 }

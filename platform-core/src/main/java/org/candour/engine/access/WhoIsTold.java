@@ -168,4 +168,18 @@ public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding revi
                   : answering(review.agency());
             });
   }
+
+  /** Whether a notice is meant for this person, or for an agency that they speak for. */
+  boolean includes(Owner told, PersonId person) {
+    Authority authority = authority();
+    if (told instanceof Owner.WhoeverReferred) {
+      return authority.speaksFor(person, review.agency());
+    }
+    return caseFile
+        .frameworks()
+        .version(review.version())
+        .flatMap(version -> agencies(told, version))
+        .map(agencies -> agencies.stream().anyMatch(agency -> authority.speaksFor(person, agency)))
+        .orElseGet(() -> people(told).contains(person));
+  }
 }

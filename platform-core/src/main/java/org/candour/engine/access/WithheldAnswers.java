@@ -22,6 +22,7 @@ import org.candour.journal.Happening.FileAttached;
 import org.candour.journal.Happening.ReviewOpened;
 import org.candour.journal.Happening.StepDone;
 import org.candour.journal.Mark;
+import org.candour.journal.StepOf;
 import org.candour.journal.Verdict;
 import org.candour.pathway.Paper;
 import org.candour.pathway.Step;
@@ -38,24 +39,24 @@ final class WithheldAnswers {
   private final CaseFile caseFile;
   private final Assessment now;
   private final Authority authority;
+  private final CaseReader reader;
   private final PersonId person;
   private final Set<String> agencies;
   private final Set<String> begun;
   private final boolean seesAll;
-  private final Set<From> hidden = new HashSet<>();
+  private final Set<StepOf> hidden = new HashSet<>();
+  private final Set<StepOf> shared = new HashSet<>();
   private final List<Reason> reasons = new ArrayList<>();
   private final List<PaperStanding> papers = new ArrayList<>();
 
-  /** What a paper is drawn from: a step of a review, or its referral. */
-  private record From(String review, String step) {}
-
-  WithheldAnswers(CaseFile caseFile, Assessment now, PersonId person) {
+  WithheldAnswers(CaseFile caseFile, Assessment now, CaseReader reader) {
     this.caseFile = caseFile;
     this.now = now;
     this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
-    this.person = person;
+    this.reader = reader;
+    this.person = reader.person();
     this.agencies = caseFile.held(now.about()).agenciesOf(person, Civil.dayOf(now.about()));
-    this.seesAll = authority.office(person).isPresent();
+    this.seesAll = reader.audits();
     this.begun = now.reviews().stream().map(ReviewStanding::review).collect(Collectors.toSet());
     now.reviews().forEach(review -> read(review, now));
   }
@@ -69,15 +70,25 @@ final class WithheldAnswers {
     Set<String> open = new HashSet<>();
     for (Paper paper : ofReview.all()) {
       List<Reason> against = seesAll ? List.of() : ofReview.maySee(paper, person);
+      if (paper.seenBy().isEmpty() && !reader.reads(review.review())) {
+        papers.add(PaperStanding.of(review, paper, List.of(Visibility.LEAST_DISCLOSURE)));
+        continue;
+      }
       papers.add(PaperStanding.of(review, paper, against));
       if (against.isEmpty()) {
         open.addAll(paper.seenBy().isEmpty() ? List.of() : paper.drawnFrom());
       } else {
-        paper.drawnFrom().forEach(step -> hidden.add(new From(review.review(), step)));
+        paper.drawnFrom().forEach(step -> hidden.add(new StepOf(review.review(), step)));
         reasons.addAll(against);
       }
     }
-    open.forEach(step -> hidden.remove(new From(review.review(), step)));
+    open.forEach(step -> shared.add(new StepOf(review.review(), step)));
+    hidden.removeAll(shared);
+  }
+
+  /** The steps and referrals behind the papers that the framework names this person for. */
+  Set<StepOf> shared() {
+    return shared;
   }
 
   /** Every paper of the case, and whether it is for this person. */
@@ -142,7 +153,7 @@ final class WithheldAnswers {
 
   private StepStanding shown(String review, StepStanding step, Set<Long> places) {
     return step.step() instanceof Step.Obligation
-            && hidden.contains(new From(review, step.step().id()))
+            && hidden.contains(new StepOf(review, step.step().id()))
         ? step.withholding(agencies, step.place().map(places::contains).orElse(true))
         : step;
   }
@@ -214,12 +225,12 @@ final class WithheldAnswers {
   private boolean isHidden(Happening what) {
     if (what instanceof FileAttached file) {
       return file.of()
-          .map(its -> new From(its.review(), its.step()))
+          .map(its -> new StepOf(its.review(), its.step()))
           .map(hidden::contains)
           .orElse(false);
     }
     return Drawn.reviewOf(what)
-        .flatMap(review -> Drawn.stepOf(what).map(step -> new From(review, step)))
+        .flatMap(review -> Drawn.stepOf(what).map(step -> new StepOf(review, step)))
         .map(hidden::contains)
         .orElse(false);
   }

@@ -46,7 +46,12 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
       Owner owner, String why, By by, ReviewStanding review, Framework framework) {
     /** Why it concerns an agency or a body, as it follows the name. */
     public String says() {
-      return by == By.STEP || by == By.MORE_TIME ? "has " + why : why;
+      return by == By.STEP || by == By.REVIEWING || by == By.MORE_TIME ? "has " + why : why;
+    }
+
+    /** Whether it makes its owner a full reader of the review. */
+    public boolean readsReview() {
+      return (by == By.REVIEWING || by == By.AGENDA) && !review.type().isOfCase();
     }
 
     /** The same of an agency, with its name. */
@@ -61,7 +66,10 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
     /** Named as involved. */
     NAME,
     AGENDA,
+    /** A task that needs only part of the review, or one that is not ready for its owner yet. */
     STEP,
+    /** Deciding, endorsing, hearing an escalation of or writing the review. */
+    REVIEWING,
     /** A right to give more time, which a chair has alone: it makes nothing of it for the body. */
     MORE_TIME
   }
@@ -133,12 +141,21 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
         .flatMap(standing -> owners(standing, review, framework));
   }
 
-  private static boolean live(StepStanding step) {
+  /** Whether a step has begun, or already has a deadline. */
+  public static boolean live(StepStanding step) {
     return switch (step.state()) {
       case OPEN, MET, RETURNED, WITH_LADDER -> true;
       case WAITS -> step.due().stream().anyMatch(Concerned::dated);
       case NOT_ASKED -> false;
     };
+  }
+
+  /** A deadline may be running while the step still awaits another's decision or endorsement. */
+  private static boolean hasReachedOwner(StepStanding step, ReviewStanding review) {
+    return step.state() != StepStanding.State.WAITS
+        || review.steps().stream()
+            .filter(earlier -> !earlier.isDone() && !(earlier.step() instanceof Step.Obligation))
+            .noneMatch(earlier -> review.type().precedes(earlier.step().id(), step.step().id()));
   }
 
   private static boolean dated(Due due) {
@@ -150,9 +167,10 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
     Step step = standing.step();
     String why = "“" + step.name() + "”";
     List<Concern> all = new ArrayList<>();
+    By role = step.needsWholeReview() && hasReachedOwner(standing, review) ? By.REVIEWING : By.STEP;
     owes(standing, review, framework)
         .flatMap(by -> each(by, framework))
-        .forEach(by -> all.add(new Concern(by, why, By.STEP, review, framework)));
+        .forEach(by -> all.add(new Concern(by, why, role, review, framework)));
     if (!standing.isDone()) {
       step.limits().stream()
           .flatMap(limit -> limit.extension().stream())
@@ -168,7 +186,7 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
     standing.ladder().stream()
         .flatMap(this::rungs)
         .flatMap(by -> each(by, framework))
-        .forEach(by -> all.add(new Concern(by, disagreement, By.STEP, review, framework)));
+        .forEach(by -> all.add(new Concern(by, disagreement, By.REVIEWING, review, framework)));
     return all.stream();
   }
 

@@ -17,7 +17,7 @@ public record Answering(int sentBack, Optional<DeemedAnswer> silence, Optional<W
     this(sentBack, silence, Optional.empty());
   }
 
-  static Answering none() {
+  public static Answering none() {
     return new Answering(0, Optional.empty());
   }
 }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.criteria.Facts;
@@ -159,11 +158,8 @@ public record Assessment(
         plan);
   }
 
-  /**
-   * The same with each review as it is shown to somebody, and without what is found of entries of
-   * which answers are withheld from them: it may quote one.
-   */
-  public Assessment showing(UnaryOperator<ReviewStanding> how, Set<Long> withheld) {
+  /** The same with each review as it is shown to one reader. */
+  public Assessment showing(UnaryOperator<ReviewStanding> how) {
     return new Assessment(
         knownAt,
         about,
@@ -171,7 +167,7 @@ public record Assessment(
         facts,
         reviews.stream().map(how).toList(),
         itself,
-        findings.stream().filter(one -> !withheld.contains(one.place())).toList(),
+        findings,
         mistake,
         toLookAt,
         plan);

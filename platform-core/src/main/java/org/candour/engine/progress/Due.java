@@ -101,6 +101,13 @@ public record Due(
     NO_LONGER_ASKED
   }
 
+  /** The agency that owes it, where each agency answers separately. */
+  public Optional<String> agency() {
+    return owes.startsWith("agency:")
+        ? Optional.of(owes.substring("agency:".length()))
+        : Optional.empty();
+  }
+
   /** Whether somebody still owes it. */
   public boolean isOpen() {
     return state == State.OPEN || state == State.OVERDUE || state == State.NOT_YET_RUNNING;

@@ -317,11 +317,7 @@ public record StepStanding(
   /** The agencies that are asked in it or have answered, by id. */
   public Set<String> agencies() {
     Set<String> agencies = new TreeSet<>(byAgency().keySet());
-    due.stream()
-        .map(Due::owes)
-        .filter(owes -> owes.startsWith("agency:"))
-        .map(owes -> owes.substring("agency:".length()))
-        .forEach(agencies::add);
+    due.stream().flatMap(deadline -> deadline.agency().stream()).forEach(agencies::add);
     return agencies;
   }
 

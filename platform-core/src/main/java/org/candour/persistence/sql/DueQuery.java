@@ -126,7 +126,21 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
   }
 
   private String where(List<Object> values) {
-    return filtered(values) + new OpenCases(p, to).andOr("due.subject", OF_NO_CASE, values);
+    OpenCases cases = new OpenCases(p, to);
+    String open = filtered(values) + cases.andOr("due.subject", OF_NO_CASE, values);
+    if (to.everyCase() || filter.owes().filter(to.owes()::containsAll).isPresent()) {
+      return open;
+    }
+    values.addAll(new TreeSet<>(to.owes()));
+    String own = to.owes().isEmpty() ? "false" : "owes in (" + Sql.placeholders(to.owes()) + ")";
+    return open
+        + " and ("
+        + own
+        + " or "
+        + cases.reads("due.subject", "due.review", values)
+        + " or "
+        + OF_NO_CASE
+        + ")";
   }
 
   private String filtered(List<Object> values) {

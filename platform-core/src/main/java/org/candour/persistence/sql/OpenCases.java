@@ -3,6 +3,7 @@ package org.candour.persistence.sql;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import org.candour.casework.store.CaseOpenings;
 import org.candour.casework.store.OpenTo;
 import org.candour.tenancy.PartnershipId;
 
@@ -63,6 +64,29 @@ record OpenCases(PartnershipId p, OpenTo to) {
         + column
         + " and q.party in ("
         + String.join(", ", Collections.nCopies(to.parties().size(), "?"))
+        + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";
+  }
+
+  /**
+   * That they read a review in full.
+   *
+   * @param review the column that holds the id of the review
+   */
+  String reads(String column, String review, List<Object> values) {
+    if (to.everyCase() || to.parties().isEmpty()) {
+      return concerns(column, values);
+    }
+    values.add(p.value());
+    values.add(CaseOpenings.READS);
+    values.addAll(new TreeSet<>(to.parties()));
+    values.add(to.day());
+    return "(select 1 from case_party q where q.partnership = ? and q.case_id = "
+        + column
+        + " and substring_index(q.party, ':', 2) = concat(?, "
+        + review
+        + ")"
+        + " and substring(q.party, char_length(substring_index(q.party, ':', 2)) + 2) in ("
+        + Sql.placeholders(to.parties())
         + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";
   }
 }

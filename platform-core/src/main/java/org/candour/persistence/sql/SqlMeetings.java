@@ -56,7 +56,7 @@ public record SqlMeetings(Sql sql) implements Store.Meetings {
     String shown =
         cases.notKept("i.case_id", values)
             + " and ("
-            + cases.concerns("i.case_id", values)
+            + cases.reads("i.case_id", "i.review", values)
             + " or (i.state = 'listed' and m.starts_at >= ? and exists (select 1 from item_guest g"
             + " where g.partnership = i.partnership and g.body = i.body and g.meeting = i.meeting"
             + " and g.item = i.item and g.person = ?)))";

@@ -194,9 +194,9 @@ public record SqlParties(Sql sql) implements Store.Parties {
   public List<String> casesWithout(PartnershipId p, int most) {
     return sql.query(
         "select c.id from review_case c where c.partnership = ? and not exists (select 1 from"
-            + " case_party q where q.partnership = c.partnership and q.case_id = c.id)"
-            + " order by c.id limit ?",
+            + " case_party q where q.partnership = c.partnership and q.case_id = c.id"
+            + " and q.party = ?) order by c.id limit ?",
         row -> row.getString(1),
-        List.of(p.value(), most));
+        List.of(p.value(), CaseOpenings.READS, most));
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.engine.access;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.Dates.day;
 import static org.candour.engine.Rules.field;
 import static org.candour.engine.Rules.may;
@@ -22,6 +23,8 @@ import org.candour.engine.Story;
 import org.candour.form.FieldKind;
 import org.candour.framework.Framework;
 import org.candour.journal.Happening;
+import org.candour.journal.Happening.ActionAgreed;
+import org.candour.journal.Happening.Recommended;
 import org.candour.pathway.Guard;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
@@ -144,6 +147,40 @@ public class VisibilityTest {
     }
 
     @Test
+    void nor_the_recommendations_and_actions_that_follow_from_it() {
+      Map<String, Value> text = Map.of(Recommended.TEXT, new Value.Text("Retrain the ward."));
+      Story followed =
+          said.by(People.MANAGER)
+              .does(
+                  new Recommended("recommendation-1", "r1", Optional.of("council-view"), text),
+                  new ActionAgreed(
+                      "action-1",
+                      "r1",
+                      Optional.empty(),
+                      Optional.of("recommendation-1"),
+                      "police",
+                      Optional.empty(),
+                      day("Tue 31 Mar 2026"),
+                      Map.of(ActionAgreed.TEXT, new Value.Text("Run a course."))));
+      VisibleCase blind = seen(followed, People.INSPECTOR);
+      assertThat(blind.journal()).isEqualTo(police.journal());
+      assertThat(blind.assessment().plan().isEmpty()).isTrue();
+      assertThat(
+              Engine.visibility(followed.caseFile(), followed.stands(), People.INSPECTOR)
+                  .ownActions()
+                  .isEmpty())
+          .isTrue();
+
+      Story revealed = followed.by(People.INSPECTOR).does(says("police-view", "slight"));
+      assertThat(seen(revealed, People.INSPECTOR).assessment().plan().actions()).hasSize(1);
+    }
+
+    @Test
+    void nor_does_any_task_list_show_the_deadlines_of_others() {
+      assertThat(Engine.parties(said.caseFile(), said.stands()).readers()).isEmpty();
+    }
+
+    @Test
     void and_they_are_told_that_it_is_left_out_and_by_which_rule() {
       assertEquals(
           List.of(
@@ -159,9 +196,9 @@ public class VisibilityTest {
     }
 
     @Test
-    void the_business_unit_and_everybody_else_see_all() {
+    void the_business_unit_and_the_scrutineer_see_both() {
       assertEquals(2, steps(seen(said, People.MANAGER)).size());
-      assertEquals(2, steps(seen(said, People.CHIEF)).size());
+      assertEquals(2, steps(seen(said, People.SCRUTINEER)).size());
     }
 
     @Test

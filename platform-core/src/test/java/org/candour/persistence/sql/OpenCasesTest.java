@@ -1,9 +1,11 @@
 package org.candour.persistence.sql;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("Lists of cases hold those that open for whoever asks")
 class OpenCasesTest {
+  private static final String REVIEW = TestStore.due("r", TestStore.NOW).review().orElseThrow();
   private static final LocalDate TODAY = TestStore.ALL.day();
 
   private static String openCase(TestStore db, CaseOpenings openings) {
@@ -33,10 +36,21 @@ class OpenCasesTest {
     db.knowsSamAndPat(db.here());
     db.run(
         tx -> {
-          tx.parties().replace(db.here(), id, openings);
+          tx.parties().replace(db.here(), id, asFullReaders(openings));
           tx.dueDates().replace(db.here(), id, List.of(TestStore.due("r", TestStore.NOW)));
         });
     return id;
+  }
+
+  private static CaseOpenings asFullReaders(CaseOpenings openings) {
+    List<PartyRow> rows = new ArrayList<>(openings.parties());
+    openings
+        .parties()
+        .forEach(
+            row ->
+                rows.add(
+                    new PartyRow(CaseOpenings.READS + REVIEW + ":" + row.party(), row.until())));
+    return new CaseOpenings(rows, openings.excluded(), openings.waiting());
   }
 
   private static CaseOpenings party(String... codes) {
@@ -79,6 +93,16 @@ class OpenCasesTest {
     assertEquals(0, listed(db, TestStore.of("body:panel@2")));
     assertEquals(0, listed(db, TestStore.of()));
     assertEquals(2, listed(db, TestStore.ALL));
+  }
+
+  @Test
+  void with_only_their_own_deadlines_unless_they_read_the_review(TestStore db) {
+    String id = openCase(db, party());
+    db.run(tx -> tx.parties().replace(db.here(), id, party("contact:police")));
+    OpenTo contact = TestStore.of("contact:police");
+    assertThat(db.<Long>get(tx -> tx.dueDates().count(db.here(), contact, DueFilter.all())))
+        .isZero();
+    assertThat(listed(db, contact.owing(Set.of("lead")))).isOne();
   }
 
   @Test
@@ -145,7 +169,7 @@ class OpenCasesTest {
                         "m1",
                         "i-" + id.substring(20),
                         id,
-                        Optional.empty(),
+                        Optional.of(REVIEW),
                         Optional.empty(),
                         "listed"));
           }

@@ -144,7 +144,10 @@ record StandingChapter(Naming naming) {
     if (paper.seenBy().isEmpty()) {
       clauses
           .in("seen by")
-          .silent(paper.rule(), paper.name(), "Who may see it is not set by this framework.");
+          .silent(
+              paper.rule(),
+              paper.name(),
+              "Who may see it is not set by this framework, so it is only for those who carry out the review.");
     } else {
       clauses
           .in("seen by")

@@ -18,6 +18,7 @@ import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.ReadKind;
 import org.candour.web.shared.Done;
+import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +48,13 @@ public class CaseController {
     if (!view.toDeclare().isEmpty()) {
       return CaseHead.declareFirst(caller, view, done);
     }
+    Page frame = CaseHead.page(caller, view.title()).saying(Done.words(done));
+    if (view.isLimited()) {
+      return pages.show("cases/limited.vm", frame, LimitedCasePage.of(view));
+    }
     return pages.show(
         "cases/case.vm",
-        CaseHead.page(caller, view.title()).saying(Done.words(done)),
+        frame,
         new OneScreen(view)
             .page(verified.holds())
             .leadingOn(

@@ -107,7 +107,7 @@ public record CaseHead(
             .distinct()
             .toList(),
         base,
-        tabs(caller, base, open),
+        view.isLimited() ? limitedTabs(base, open) : tabs(caller, base, open),
         Mistake.of(view, base),
         view.erased().map(Civil::words).orElse(""),
         caller.runs() && view.assessment().mistake().isEmpty() ? base + "/set-aside" : "");
@@ -135,6 +135,14 @@ public record CaseHead(
             erased,
             setAside)
         : this;
+  }
+
+  private static List<Link> limitedTabs(String base, String open) {
+    return List.of(
+        tab("Case", base, "", open),
+        tab("History", base, "/history", open),
+        tab("Actions", base, "/actions", open),
+        tab("Files", base, "/files", open));
   }
 
   /** Who has opened it is for those to see who answer for that. */

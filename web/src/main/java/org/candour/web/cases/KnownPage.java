@@ -24,7 +24,7 @@ public record KnownPage(CaseHead head, List<Line> facts, String change, List<Tes
     return new KnownPage(
         head,
         Line.of(said, view.assessment().facts().values()),
-        view.assessment().mistake().isEmpty() ? head.base() + "/facts" : "",
+        view.assessment().mistake().isEmpty() && !view.isLimited() ? head.base() + "/facts" : "",
         view.assessment().reviews().stream()
             .filter(review -> !review.tests().isEmpty())
             .map(

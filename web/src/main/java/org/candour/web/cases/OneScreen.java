@@ -49,7 +49,9 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
         more(),
         chainHolds
             ? "The record is whole: each of its "
-                + (view.unseen().isEmpty() ? view.history().size() + " " : "")
+                + (view.unseen().isEmpty() && view.limited().isEmpty()
+                    ? view.history().size() + " "
+                    : "")
                 + "entries follows from the one before."
             : "The record does not verify. Tell the people who run the service at once.");
   }
@@ -100,7 +102,7 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
   }
 
   /** What is asked for, the soonest first; what may be done if needed stands with all steps. */
-  private List<ToDo> todo() {
+  List<ToDo> todo() {
     return view.assessment().all().stream()
         .flatMap(
             review ->

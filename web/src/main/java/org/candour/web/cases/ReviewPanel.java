@@ -20,6 +20,8 @@ import org.candour.wording.FrameworkNames;
  * One review of a case as its page shows it.
  *
  * @param basis by which policy it goes, in words
+ * @param agency the referring agency; empty if the reader may not know it
+ * @param whole whether the reader sees the review in full
  * @param ended when and with what it ended; empty while it goes on
  * @param prohibited what may not be done in it
  * @param papers what is put together of it, and who may see that
@@ -30,6 +32,7 @@ public record ReviewPanel(
     String basis,
     String opened,
     String agency,
+    boolean whole,
     List<Deadline> deadlines,
     List<Deadline> met,
     List<ToDo> todo,
@@ -50,13 +53,14 @@ public record ReviewPanel(
         review.type().name(),
         basis(review, view),
         review.opened().words(),
-        FrameworkNames.agency(view.framework(), review.agency()),
+        review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency()),
+        view.reads(review.review()),
         deadlines(review, now, Due::isOpen),
         deadlines(review, now, d -> !d.isOpen()),
         new ToDos(review, view, CaseHead.steps(base, review.review()), now).list(),
         Waiting.of(review),
         finished(review),
-        returns(review, view, here),
+        view.reads(review.review()) ? returns(review, view, here) : List.of(),
         review
             .closed()
             .map(ReviewPanel::ended)

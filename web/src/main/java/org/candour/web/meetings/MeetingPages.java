@@ -71,9 +71,10 @@ record MeetingPages(MeetingView view, Caller caller, Submitted said) {
 
   private static String reason(Happening what) {
     Value reason = what.answers().get("reason");
-    return reason != null && reason.open() instanceof Value.Text text
-        ? text.text()
-        : "The reason has been erased.";
+    if (reason == null) {
+      return "The reason is shown only to members of the meeting.";
+    }
+    return reason.open() instanceof Value.Text text ? text.text() : "The reason has been erased.";
   }
 
   private List<MeetingPage.Person> people(boolean seated) {

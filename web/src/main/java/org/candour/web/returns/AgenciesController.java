@@ -134,6 +134,10 @@ public class AgenciesController {
   }
 
   private CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
+    CaseView view = callers.openCase(partnership, reference, security);
+    if (!view.reads(review)) {
+      throw new NotFoundException();
+    }
+    return view;
   }
 }

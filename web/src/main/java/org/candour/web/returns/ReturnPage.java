@@ -14,6 +14,7 @@ import org.candour.casework.files.FileView;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.returns.ReturnView.Saved;
+import org.candour.criteria.WhoItIsAbout;
 import org.candour.engine.progress.Due;
 import org.candour.form.Ask;
 import org.candour.form.Option;
@@ -31,6 +32,8 @@ import org.candour.web.shared.ReasonView;
 /**
  * The page on which an agency answers.
  *
+ * @param who the name and date of birth of the person that the request is about
+ * @param readers who will be able to read the return
  * @param due by when, in words; late is said and refuses nothing
  * @param words what the business unit adds; empty for nothing
  * @param colleagues where whoever looks lets colleagues in; empty where others do
@@ -45,6 +48,8 @@ import org.candour.web.shared.ReasonView;
  */
 public record ReturnPage(
     String caseTitle,
+    String who,
+    List<String> readers,
     String agency,
     String step,
     ReasonView rule,
@@ -97,6 +102,8 @@ public record ReturnPage(
     String address = CaseHead.address(view.inCase().caller(), view.at().reference());
     return new ReturnPage(
         CaseHead.name(view.inCase()),
+        WhoItIsAbout.of(view.inCase().assessment().facts()).words(),
+        view.readers(),
         view.agencyName(),
         view.duty().name(),
         ReasonView.of(view.duty().rule()),

@@ -170,6 +170,11 @@ class CasePagesTest {
   private static Stream<Scenes> restricted() {
     return Scenes.all()
         .filter(
+            scenes ->
+                scenes.view().papers().stream()
+                    .limit(1)
+                    .noneMatch(paper -> paper.seenBy().isEmpty()))
+        .filter(
             s ->
                 s.seenFrom("no-such-seat").papers().stream()
                     .findFirst()

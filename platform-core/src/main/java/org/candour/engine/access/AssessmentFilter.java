@@ -1,0 +1,229 @@
+package org.candour.engine.access;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.criteria.WhoItIsAbout;
+import org.candour.engine.actions.ActionPlan;
+import org.candour.engine.progress.Answering;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.CaseRecord;
+import org.candour.engine.progress.Due;
+import org.candour.engine.progress.Offer;
+import org.candour.engine.progress.ReviewStanding;
+import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.StepStanding.State;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening.ActionAgreed;
+import org.candour.journal.StepOf;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+
+/**
+ * Narrows what is derived from a journal (facts, steps, deadlines, offers and actions) to one
+ * reader. A review that they do not read in full keeps their own tasks and the outcomes that they
+ * have been told.
+ *
+ * @param visible the entries that the reader may see
+ * @param shared the steps, or referrals, that the framework explicitly shares with the reader
+ */
+record AssessmentFilter(
+    CaseFile caseFile, CaseReader reader, List<Entry> visible, Set<StepOf> shared) {
+  private static final Reason WAITING = Reason.authority("Other steps in the review come first.");
+  private static final Reason NOT_NEEDED = Reason.authority("This is no longer needed.");
+
+  /**
+   * Filters an assessment.
+   *
+   * @param withheld the places of entries that are hidden or redacted, which a finding may quote
+   */
+  Assessment apply(Assessment whole, Set<Long> withheld) {
+    boolean reads = reader.reads(ReviewType.OF_CASE);
+    List<ReviewStanding> reviews = new ArrayList<>();
+    for (ReviewStanding review : whole.reviews()) {
+      ReviewStanding shown = review(review);
+      // That a further review was opened is itself an outcome.
+      if (reviews.isEmpty() || reader.reads(review.review()) || concernsReader(shown)) {
+        reviews.add(shown);
+      }
+    }
+    return new Assessment(
+        whole.knownAt(),
+        whole.about(),
+        whole.reference(),
+        reads ? whole.facts() : facts(whole),
+        reviews,
+        whole.itself().map(this::review),
+        whole.findings().stream()
+            .filter(finding -> !withheld.contains(finding.place()))
+            .filter(finding -> reads || isVisible(finding.place()))
+            .toList(),
+        whole.mistake(),
+        reader.audits() ? whole.toLookAt() : List.of(),
+        whole.plan().isEmpty()
+            ? whole.plan()
+            : ActionPlan.of(KnownEntry.upTo(whole.knownAt(), visible)));
+  }
+
+  private boolean isVisible(long place) {
+    return visible.stream().anyMatch(entry -> entry.place() == place);
+  }
+
+  private boolean concernsReader(ReviewStanding shown) {
+    String id = shown.review();
+    return !shown.steps().isEmpty()
+        || reader.referred(id)
+        || shared.stream().anyMatch(step -> step.review().equals(id))
+        || visible.stream()
+            .anyMatch(
+                entry -> entry.what() instanceof ActionAgreed action && action.review().equals(id));
+  }
+
+  /**
+   * Who the case is about, what the reader's own tasks depend on, and what they can read anyway.
+   */
+  private Facts facts(Assessment whole) {
+    Set<String> needed = new HashSet<>();
+    whole.all().forEach(review -> needed.addAll(factsNeeded(review)));
+    Map<String, Value> values = new HashMap<>(whole.facts().values());
+    values.keySet().removeIf(id -> !WhoItIsAbout.identifies(id) && !needed.contains(id));
+    return new CaseRecord(whole.knownAt(), caseFile.only(visible)).facts().with(values);
+  }
+
+  private Set<String> factsNeeded(ReviewStanding review) {
+    Set<String> needed = new HashSet<>();
+    review.steps().stream()
+        .filter(step -> step.step() instanceof Step.Obligation && reader.hasTask(review, step))
+        .flatMap(step -> step.step().asks().stream())
+        .forEach(
+            ask -> {
+              ask.each().ifPresent(fact -> needed.add(fact.id()));
+              ask.onlyWhen().ifPresent(condition -> condition.reads().forEach(needed::add));
+            });
+    if (reader.duties(review).findAny().isPresent()) {
+      // A notice to a national body states when the incident happened and how serious it was.
+      caseFile.frameworks().version(review.version()).stream()
+          .flatMap(framework -> framework.facts().values().stream())
+          .filter(fact -> !fact.personal())
+          .forEach(fact -> needed.add(fact.id()));
+    }
+    return needed;
+  }
+
+  private ReviewStanding review(ReviewStanding review) {
+    if (reader.reads(review.review())) {
+      return review;
+    }
+    Set<String> outcomes = reader.knownOutcomes(review);
+    List<StepStanding> steps = new ArrayList<>();
+    List<Offer> offers = new ArrayList<>();
+    for (StepStanding step : review.steps()) {
+      String id = step.step().id();
+      if (outcomes.contains(id)) {
+        steps.add(outcomeOnly(step));
+      } else if (reader.hasTask(review, step)) {
+        steps.add(task(review, step));
+        review.offers().stream().filter(offer -> isOffered(offer, step)).forEach(offers::add);
+      }
+    }
+    return new ReviewStanding(
+        review.review(),
+        review.type(),
+        review.version(),
+        review.opened(),
+        reader.referred(review.review()) ? review.agency() : "",
+        List.of(),
+        steps,
+        offers,
+        review.closed().filter(closed -> outcomes.contains(closed.by().id())),
+        review.ended().filter(ended -> outcomes.contains(ended.by().id())),
+        List.of());
+  }
+
+  /** Other offers carry refusals that quote the criteria or the steps before. */
+  private static boolean isOffered(Offer offer, StepStanding step) {
+    boolean duty = step.step() instanceof Step.Obligation && step.state() != State.WAITS;
+    return offer.step().equals(step.step().id()) && (duty || offer.act() == Offer.Act.EXTEND);
+  }
+
+  private static StepStanding outcomeOnly(StepStanding decision) {
+    return new StepStanding(
+        decision.step(),
+        State.MET,
+        List.of(),
+        List.of(),
+        decision.outcome(),
+        decision.outcomeLabel(),
+        Optional.empty(),
+        decision.met(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Answering.none());
+  }
+
+  private StepStanding task(ReviewStanding review, StepStanding step) {
+    Owner owner = step.step().owner();
+    if (owner instanceof Owner.ByAgency) {
+      return ownReturn(review, step);
+    }
+    boolean owns = step.step() instanceof Step.Obligation && reader.holds(owner, review);
+    return new StepStanding(
+        step.step(),
+        step.state(),
+        reasons(step.state()),
+        step.due(),
+        step.outcome().filter(outcome -> owns),
+        step.outcomeLabel().filter(label -> owns),
+        step.place().filter(place -> owns),
+        step.met(),
+        step.planned(),
+        Map.of(),
+        Optional.empty(),
+        Answering.none());
+  }
+
+  /** The request as if no other agency had been asked. Extending it needs all of its deadlines. */
+  private StepStanding ownReturn(ReviewStanding review, StepStanding step) {
+    Map<String, String> answers = new HashMap<>(step.byAgency());
+    answers.keySet().removeIf(agency -> !reader.speaksFor(agency));
+    boolean extendsIt = reader.mayExtend(review, step);
+    List<Due> deadlines =
+        step.due().stream()
+            .filter(due -> extendsIt || due.agency().filter(reader::speaksFor).isPresent())
+            .toList();
+    boolean answered = !answers.isEmpty() && deadlines.stream().noneMatch(Due::isOpen);
+    State state = answered ? State.MET : step.state();
+    return new StepStanding(
+        step.step(),
+        state,
+        reasons(state),
+        deadlines,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        deadlines.stream().flatMap(due -> due.met().stream()).filter(met -> answered).findFirst(),
+        step.planned(),
+        answers,
+        Optional.empty(),
+        Answering.none());
+  }
+
+  private static List<Reason> reasons(State state) {
+    return switch (state) {
+      case WAITS -> List.of(WAITING);
+      case NOT_ASKED -> List.of(NOT_NEEDED);
+      case OPEN, MET, RETURNED, WITH_LADDER -> List.of();
+    };
+  }
+}

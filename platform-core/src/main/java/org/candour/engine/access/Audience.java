@@ -1,0 +1,43 @@
+package org.candour.engine.access;
+
+/**
+ * Who may read a kind of journal entry. {@link Audiences} assigns one to every kind.
+ *
+ * <p>A <em>full reader</em> of a review is the business unit, the scrutineer, a person who decides,
+ * endorses, hears an escalation of or writes the review once it has reached them, or a person who
+ * was granted access on request. The author of an entry in a case may always read it.
+ */
+public enum Audience {
+  /** The full readers of the entry's review, or of any review if the entry belongs to none. */
+  REVIEW,
+  /** Full readers and the referring agency. */
+  REFERRAL,
+  /** Full readers, and each agency that the entry names, which does not learn of the others. */
+  AGENCY,
+  /** Full readers and the step's owner; for a return, the agency that sent it. */
+  TASK,
+  /** Full readers and the people recorded as present when it was decided. */
+  DELIBERATION,
+  /** Full readers, those who monitor the action plan, and the agency that owns the action. */
+  ACTION,
+  /** The audience of the referral, step or action that the file is attached to. */
+  ATTACHMENT,
+  /** The audience of the entry that this one corrects or confirms. */
+  AMENDED_ENTRY,
+  /** Everyone with access to the case. The reason given is for full readers. */
+  CASE_STATUS,
+  /** Those who manage conflicts of interest. Full readers see the entry without the reason. */
+  CONFLICT_MANAGERS,
+  /** Those who answer access requests. Full readers see the entry without the reason. */
+  ACCESS_MANAGERS,
+  /** The business unit. Full readers see the entry without the reason. */
+  RETENTION_MANAGERS,
+  /** The business unit and the scrutineer. Full readers see an erasure without its reason. */
+  AUDITORS,
+  /** Everyone in the partnership. Any free text is for the body's members and the auditors. */
+  MEETING,
+  /** The full readers of the review on the agenda, and the guests invited to that item. */
+  AGENDA_ITEM,
+  /** Members of the body and the auditors, as far as they read the cases on the agenda. */
+  MEETING_PAPERS
+}

@@ -1,0 +1,47 @@
+package org.candour.engine.access;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.engine.progress.ReviewRecord;
+import org.candour.journal.Entry;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Applies each entry's {@link Audience} to one reader of a body's journal.
+ *
+ * @param member whether the reader sits on the body, is in the business unit or is the scrutineer
+ */
+public record BodyVisibility(PersonId person, boolean member) {
+  /**
+   * The entries for the history of a meeting or a recurring task, with their corrections. Minutes,
+   * files, joining links and legal holds have pages of their own, with narrower audiences.
+   *
+   * @param inScope selects the meeting or task, and the agenda items that the reader may see
+   */
+  public List<Entry> history(List<Entry> journal, Predicate<Entry> inScope) {
+    List<Entry> visible = new ArrayList<>();
+    Set<Long> places = new HashSet<>();
+    for (Entry entry : journal) {
+      Audience audience = Audiences.of(entry.what());
+      boolean listed =
+          audience == Audience.AMENDED_ENTRY
+              ? ReviewRecord.aboutEntry(entry.what()).filter(places::contains).isPresent()
+              : (audience == Audience.MEETING || audience == Audience.AGENDA_ITEM)
+                  && inScope.test(entry);
+      if (listed) {
+        places.add(entry.place());
+        visible.add(disclosed(entry));
+      }
+    }
+    return visible;
+  }
+
+  private Entry disclosed(Entry entry) {
+    boolean whole = member || entry.stamp().by().person().equals(person);
+    return whole ? entry : entry.saying(entry.what().answering(Map.of()));
+  }
+}

@@ -1,0 +1,183 @@
+package org.candour.engine.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.engine.involved.AccessManager;
+import org.candour.engine.involved.Concerned;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewStanding;
+import org.candour.engine.progress.StepStanding;
+import org.candour.engine.ruling.Authority;
+import org.candour.journal.Entry;
+import org.candour.journal.StepOf;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+import org.candour.tenancy.PersonId;
+
+/** One person's roles in a case at present, which determine how much of it they may read. */
+final class CaseReader {
+  private final CaseFile caseFile;
+  private final Assessment now;
+  private final PersonId person;
+  private final Authority authority;
+  private final boolean audits;
+  private final Set<String> reviews;
+
+  CaseReader(CaseFile caseFile, Assessment now, PersonId person) {
+    this.caseFile = caseFile;
+    this.now = now;
+    this.person = person;
+    this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    this.audits = authority.office(person).isPresent();
+    this.reviews = audits ? Set.of() : new AccessRules(caseFile, now).reviewsReadBy(person);
+  }
+
+  PersonId person() {
+    return person;
+  }
+
+  boolean inBusinessUnit() {
+    return authority.runs(person);
+  }
+
+  /** Whether they belong to the business unit or are the scrutineer. */
+  boolean audits() {
+    return audits;
+  }
+
+  /**
+   * Whether they are a full reader of a review.
+   *
+   * @param review {@link ReviewType#OF_CASE} for what belongs to no single review
+   */
+  boolean reads(String review) {
+    return audits
+        || (review.equals(ReviewType.OF_CASE) ? !reviews.isEmpty() : reviews.contains(review));
+  }
+
+  boolean managesConflicts() {
+    return manager().filter(AccessManager::declares).isPresent();
+  }
+
+  boolean managesAccess() {
+    return manager().filter(AccessManager::answers).isPresent();
+  }
+
+  private Optional<AccessManager> manager() {
+    return authority.framework().map(today -> new AccessManager(today, authority, now, person));
+  }
+
+  boolean speaksFor(String agency) {
+    return authority.speaksFor(person, agency);
+  }
+
+  boolean wrote(Entry entry) {
+    return entry.stamp().by().person().equals(person);
+  }
+
+  boolean referred(String review) {
+    return now.review(review).filter(found -> speaksFor(found.agency())).isPresent();
+  }
+
+  /** Whether the step has come to them: they owe it, have answered it or may extend it. */
+  boolean hasTask(ReviewStanding review, StepStanding step) {
+    if (step.byAgency().keySet().stream().anyMatch(this::speaksFor)) {
+      return true;
+    }
+    if (!Concerned.live(step)) {
+      return false;
+    }
+    Owner owner = step.step().owner();
+    boolean owes =
+        owner instanceof Owner.ByAgency
+            ? step.agencies().stream().anyMatch(this::speaksFor)
+            : holds(owner, review);
+    return owes || mayExtend(review, step);
+  }
+
+  boolean hasTask(StepOf task) {
+    return now.review(task.review())
+        .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))
+        .isPresent();
+  }
+
+  boolean mayExtend(ReviewStanding review, StepStanding step) {
+    return step.step().limits().stream()
+        .flatMap(limit -> limit.extension().stream())
+        .flatMap(TimeLimit.Extension::inTurn)
+        .flatMap(extension -> extension.by().stream())
+        .anyMatch(owner -> holds(owner, review));
+  }
+
+  /** Their duties in a review that can be done or have been, other than an agency's returns. */
+  Stream<StepStanding> duties(ReviewStanding review) {
+    return review.steps().stream()
+        .filter(
+            step ->
+                step.state() == StepStanding.State.OPEN || step.state() == StepStanding.State.MET)
+        .filter(step -> !(step.step().owner() instanceof Owner.ByAgency))
+        .filter(step -> holds(step.step().owner(), review));
+  }
+
+  /** Whether they have a duty that follows a decision, such as reporting progress to a board. */
+  boolean monitorsActions(String reviewId) {
+    return now.review(reviewId).stream()
+        .anyMatch(
+            review -> duties(review).anyMatch(duty -> !decisionsBefore(review, duty).isEmpty()));
+  }
+
+  boolean ownsAction(String action) {
+    return now.plan().action(action).filter(found -> speaksFor(found.agency())).isPresent();
+  }
+
+  /**
+   * The decisions whose outcome they know: the latest before each notice that was sent to them, and
+   * before each duty of theirs.
+   */
+  Set<String> knownOutcomes(ReviewStanding review) {
+    Stream<StepStanding> notices =
+        review.steps().stream()
+            .filter(step -> step.state() == StepStanding.State.MET)
+            .filter(step -> wasNotified(review, step.step()));
+    return Stream.concat(notices, duties(review))
+        .flatMap(step -> decisionsBefore(review, step).stream())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private boolean wasNotified(ReviewStanding review, Step step) {
+    return step instanceof Step.Obligation notice
+        && notice.tells().stream()
+            .anyMatch(told -> new WhoIsTold(caseFile, now, review).includes(told, person));
+  }
+
+  /** Earlier decisions, such as a panel's recommendation to the chair, are deliberations. */
+  private static List<String> decisionsBefore(ReviewStanding review, StepStanding step) {
+    ReviewType type = review.type();
+    List<String> made =
+        review.steps().stream()
+            .filter(other -> other.step() instanceof Step.Decision)
+            .filter(other -> other.state() == StepStanding.State.MET)
+            .map(other -> other.step().id())
+            .filter(id -> type.precedes(id, step.step().id()))
+            .toList();
+    return made.stream()
+        .filter(id -> made.stream().noneMatch(later -> type.precedes(id, later)))
+        .toList();
+  }
+
+  boolean holds(Owner owner, ReviewStanding review) {
+    return caseFile
+        .frameworks()
+        .version(review.version())
+        .filter(
+            version ->
+                owner.isHeldBy(person, authority.day(), authority.seats(version, now.facts())))
+        .isPresent();
+  }
+}

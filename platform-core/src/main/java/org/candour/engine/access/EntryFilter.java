@@ -1,0 +1,278 @@
+package org.candour.engine.access;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.criteria.Value;
+import org.candour.engine.actions.ActionStanding;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.ReviewRecord;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.ActionAgreed;
+import org.candour.journal.Happening.ActionsReminded;
+import org.candour.journal.Happening.AgenciesAsked;
+import org.candour.journal.Happening.AgenciesNamed;
+import org.candour.journal.Happening.FactsRecorded;
+import org.candour.journal.Happening.FileAttached;
+import org.candour.journal.Happening.Recommended;
+import org.candour.journal.Happening.RecordAnswered;
+import org.candour.journal.Happening.ReviewOpened;
+import org.candour.journal.Happening.StepDone;
+import org.candour.journal.Happening.TakesPart;
+import org.candour.journal.Happening.TakesPartNoLonger;
+import org.candour.journal.OnAction;
+import org.candour.journal.StepOf;
+import org.candour.journal.Verdict;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Paper;
+import org.candour.pathway.ReviewType;
+
+/** Applies each entry's {@link Audience} to one reader of a case. */
+final class EntryFilter {
+  private final CaseReader reader;
+  private final Assessment now;
+  private final Set<StepOf> shared;
+  private final List<Entry> visible = new ArrayList<>();
+  private final Map<Long, Disclosure> disclosed = new HashMap<>();
+
+  private enum Disclosure {
+    WHOLE,
+    /** Without its answers, its marks and the other agencies or actions that it names. */
+    REDACTED,
+    HIDDEN;
+
+    static Disclosure wholeIf(boolean allowed) {
+      return allowed ? WHOLE : HIDDEN;
+    }
+  }
+
+  /**
+   * Filters a journal.
+   *
+   * @param shared the steps, or referrals, that the framework explicitly shares with this reader
+   */
+  EntryFilter(CaseReader reader, Assessment now, Set<StepOf> shared, List<Entry> journal) {
+    this.reader = reader;
+    this.now = now;
+    this.shared = shared;
+    for (int index = 0; index < journal.size(); index++) {
+      Entry entry = journal.get(index);
+      Disclosure disclosure = reader.wrote(entry) ? Disclosure.WHOLE : disclosure(journal, index);
+      disclosed.put(entry.place(), disclosure);
+      if (disclosure != Disclosure.HIDDEN) {
+        visible.add(disclosure == Disclosure.WHOLE ? entry : redacted(entry));
+      }
+    }
+  }
+
+  List<Entry> visible() {
+    return visible;
+  }
+
+  /** The places of the entries that are shown in part. */
+  Set<Long> redactedPlaces() {
+    return places(Disclosure.REDACTED);
+  }
+
+  Set<Long> hiddenPlaces() {
+    return places(Disclosure.HIDDEN);
+  }
+
+  private Set<Long> places(Disclosure wanted) {
+    return disclosed.entrySet().stream()
+        .filter(row -> row.getValue() == wanted)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private Disclosure disclosure(List<Entry> journal, int index) {
+    Happening event = journal.get(index).what();
+    boolean reads = reader.reads(reviewOf(event));
+    return switch (Audiences.of(event)) {
+      case REVIEW -> Disclosure.wholeIf(reads);
+      case REFERRAL ->
+          Disclosure.wholeIf(
+              reads || referralOf(journal, index).filter(this::seesReferral).isPresent());
+      case AGENCY -> reads ? Disclosure.WHOLE : ownPart(agenciesIn(event), reader::speaksFor);
+      case TASK -> Disclosure.wholeIf(reads || isShared(event) || isOwnTask(event));
+      case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
+      case ACTION -> action(event);
+      case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));
+      case AMENDED_ENTRY -> amendment(event);
+      case CASE_STATUS -> reads ? Disclosure.WHOLE : Disclosure.REDACTED;
+      case CONFLICT_MANAGERS -> reasonFor(reader.managesConflicts(), reads, event);
+      case ACCESS_MANAGERS -> reasonFor(reader.managesAccess(), reads, event);
+      case RETENTION_MANAGERS -> reasonFor(reader.inBusinessUnit(), reads, event);
+      case AUDITORS -> reasonFor(reader.audits(), reads, event);
+      case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
+    };
+  }
+
+  private static Disclosure reasonFor(boolean manages, boolean reads, Happening event) {
+    if (manages) {
+      return Disclosure.WHOLE;
+    }
+    if (!reads) {
+      return Disclosure.HIDDEN;
+    }
+    return event.answers().isEmpty() ? Disclosure.WHOLE : Disclosure.REDACTED;
+  }
+
+  /** The review that an entry belongs to, or {@link ReviewType#OF_CASE}. */
+  private static String reviewOf(Happening event) {
+    if (event instanceof ReviewOpened opened) {
+      return opened.review();
+    }
+    Optional<String> review =
+        event instanceof FileAttached file ? file.review() : ReviewRecord.reviewOf(event);
+    return review.orElse(ReviewType.OF_CASE);
+  }
+
+  /** A referral form is stored as its facts followed by the opening of the review. */
+  private static Optional<String> referralOf(List<Entry> journal, int index) {
+    Entry entry = journal.get(index);
+    Entry opening =
+        entry.what() instanceof FactsRecorded && index + 1 < journal.size()
+            ? journal.get(index + 1)
+            : entry;
+    return opening.what() instanceof ReviewOpened opened && opening.stamp().equals(entry.stamp())
+        ? Optional.of(opened.review())
+        : Optional.empty();
+  }
+
+  private boolean seesReferral(String review) {
+    return reader.referred(review) || shared.contains(new StepOf(review, Paper.REFERRAL));
+  }
+
+  private boolean isShared(Happening event) {
+    return Drawn.stepOf(event)
+        .filter(step -> shared.contains(new StepOf(reviewOf(event), step)))
+        .isPresent();
+  }
+
+  private boolean isOwnTask(Happening event) {
+    if (event instanceof StepDone done && done.agency().isPresent()) {
+      return reader.speaksFor(done.agency().get());
+    }
+    return StepOf.in(event).filter(this::isOwnStep).isPresent();
+  }
+
+  /** What is recorded about a request as a whole may concern any of the agencies asked. */
+  private boolean isOwnStep(StepOf task) {
+    return now.review(task.review())
+        .flatMap(
+            review ->
+                review
+                    .step(task.step())
+                    .filter(step -> !(step.step().owner() instanceof Owner.ByAgency))
+                    .filter(step -> reader.holds(step.step().owner(), review))
+                    .filter(step -> reader.hasTask(review, step)))
+        .isPresent();
+  }
+
+  /** They are asked to confirm the record of a decision that they attended. */
+  private boolean wasPresent(Happening event) {
+    return event.restsOn().stream()
+        .flatMap(sitting -> sitting.present().stream())
+        .anyMatch(attendee -> attendee.person().equals(reader.person()));
+  }
+
+  private boolean seesFile(FileAttached file) {
+    if (file.of().isEmpty()) {
+      return false;
+    }
+    StepOf target = file.of().get();
+    if (target.step().equals(Paper.REFERRAL)) {
+      return seesReferral(target.review());
+    }
+    if (now.plan().action(target.step(), target.review()).isPresent()) {
+      return seesAction(target.step());
+    }
+    return shared.contains(target)
+        || file.agency().map(reader::speaksFor).orElseGet(() -> isOwnStep(target));
+  }
+
+  private Disclosure action(Happening event) {
+    if (event instanceof ActionsReminded reminder) {
+      return ownPart(reminder.actions(), this::seesAction);
+    }
+    if (event instanceof Recommended recommended) {
+      return Disclosure.wholeIf(seesActionPlan(recommended.review()));
+    }
+    boolean seesPlan = event instanceof ActionAgreed agreed && seesActionPlan(agreed.review());
+    return Disclosure.wholeIf(seesPlan || seesAction(((OnAction) event).action()));
+  }
+
+  private boolean seesActionPlan(String review) {
+    return reader.reads(review) || reader.monitorsActions(review);
+  }
+
+  private boolean seesAction(String action) {
+    String review =
+        now.plan().action(action).map(ActionStanding::review).orElse(ReviewType.OF_CASE);
+    return seesActionPlan(review) || reader.ownsAction(action);
+  }
+
+  /** A dispute about the record of a meeting is a deliberation, whoever else sees that record. */
+  private Disclosure amendment(Happening event) {
+    Disclosure amended =
+        ReviewRecord.aboutEntry(event).map(disclosed::get).orElse(Disclosure.HIDDEN);
+    boolean restricted = event instanceof RecordAnswered && !reader.reads(ReviewType.OF_CASE);
+    return restricted && amended == Disclosure.WHOLE ? Disclosure.REDACTED : amended;
+  }
+
+  private static Disclosure ownPart(Set<String> named, Predicate<String> isOwn) {
+    if (named.stream().noneMatch(isOwn)) {
+      return Disclosure.HIDDEN;
+    }
+    return named.stream().allMatch(isOwn) ? Disclosure.WHOLE : Disclosure.REDACTED;
+  }
+
+  private static Set<String> agenciesIn(Happening event) {
+    if (event instanceof AgenciesNamed named) {
+      return named.agencies();
+    }
+    if (event instanceof AgenciesAsked asked) {
+      return asked.agencies();
+    }
+    return Set.of(
+        event instanceof TakesPart part ? part.agency() : ((TakesPartNoLonger) event).agency());
+  }
+
+  private Entry redacted(Entry entry) {
+    Verdict bare = new Verdict(entry.effective(), List.of(), Map.of());
+    return new Entry(entry.subject(), entry.place(), entry.stamp(), redacted(entry.what()), bare);
+  }
+
+  private Happening redacted(Happening event) {
+    if (event instanceof AgenciesNamed named) {
+      return new AgenciesNamed(named.review(), only(named.agencies(), reader::speaksFor));
+    }
+    if (event instanceof AgenciesAsked asked) {
+      // The message is part of the request; the reason for a different deadline is not.
+      Map<String, Value> message = new HashMap<>(asked.answers());
+      message.keySet().retainAll(Set.of(AgenciesAsked.WORDS));
+      return new AgenciesAsked(
+          asked.review(),
+          asked.step(),
+          only(asked.agencies(), reader::speaksFor),
+          asked.by(),
+          asked.again(),
+          message);
+    }
+    if (event instanceof ActionsReminded reminder) {
+      return new ActionsReminded(only(reminder.actions(), this::seesAction));
+    }
+    return event.answering(Map.of());
+  }
+
+  private static Set<String> only(Set<String> named, Predicate<String> isOwn) {
+    return named.stream().filter(isOwn).collect(Collectors.toUnmodifiableSet());
+  }
+}

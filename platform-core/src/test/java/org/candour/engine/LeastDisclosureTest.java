@@ -1,0 +1,260 @@
+package org.candour.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.engine.Dates.day;
+import static org.candour.engine.People.CLERK;
+import static org.candour.engine.People.DIRECTOR;
+import static org.candour.engine.People.MANAGER;
+import static org.candour.engine.People.NURSE;
+import static org.candour.engine.People.OFFICER;
+import static org.candour.engine.People.SCRUTINEER;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.criteria.Value;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.actions.ActionStanding;
+import org.candour.engine.progress.ReviewStanding;
+import org.candour.engine.progress.StepStanding;
+import org.candour.framework.Framework;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.AccessAsked;
+import org.candour.journal.Happening.AccessGiven;
+import org.candour.journal.Happening.ActionAgreed;
+import org.candour.journal.Happening.ConflictDeclared;
+import org.candour.journal.Happening.DecisionMade;
+import org.candour.journal.Happening.HoldPlaced;
+import org.candour.journal.Happening.StepDone;
+import org.candour.journal.Happening.TakesPart;
+import org.candour.pathway.Access;
+import org.candour.pathway.Guard;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Paper;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The clerk answers for health and sits on no panel; the nurse sits on the panel. */
+@DisplayName("Each reader of a case sees only what their task needs")
+class LeastDisclosureTest {
+  private static final Owner INVOLVED = new Owner.EachInvolvedAgency("each agency involved");
+
+  private final Story returned = returned(withOutcomeNotice());
+
+  private static Framework withOutcomeNotice() {
+    ReviewType plain = Pathway.rapidReview(10);
+    Step notice =
+        Pathway.duty(
+                "inform",
+                "Inform the agencies",
+                "NS-K-30",
+                Pathway.MANAGER,
+                new Guard(Optional.empty(), List.of(new Guard.After("what-next", Set.of()))))
+            .step();
+    List<Step> steps = new ArrayList<>(plain.steps());
+    steps.add(Duty.telling(notice, INVOLVED));
+    return Northshire.version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps));
+  }
+
+  private static Story returned(Framework framework) {
+    return Story.referred(Story.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+        .asked()
+        .by(MANAGER)
+        .does(new TakesPart("icb", CLERK, true), new TakesPart("police", OFFICER, true))
+        .by(DIRECTOR)
+        .does(Story.returns("council"))
+        .by(OFFICER)
+        .does(returnOf("police", "POLICE-RETURN"))
+        .by(CLERK)
+        .does(returnOf("icb", "HEALTH-RETURN"));
+  }
+
+  private static Happening returnOf(String agency, String text) {
+    return new StepDone(
+        "r1", "returns", Optional.of(agency), Optional.of("return"), text("note", text));
+  }
+
+  private static Map<String, Value> text(String field, String text) {
+    return Map.of(field, new Value.Text(text));
+  }
+
+  private static Happening action(String id, String agency, String text) {
+    return new ActionAgreed(
+        id,
+        "r1",
+        Optional.empty(),
+        Optional.empty(),
+        agency,
+        Optional.empty(),
+        day("Tue 31 Mar 2026"),
+        text(ActionAgreed.TEXT, text));
+  }
+
+  private static VisibleCase view(Story story, PersonId person) {
+    return Engine.seen(story.caseFile(), story.stands(), person);
+  }
+
+  private static String journal(Story story, PersonId person) {
+    return view(story, person).journal().toString();
+  }
+
+  private static ReviewStanding review(Story story, PersonId person) {
+    return view(story, person).assessment().review("r1").orElseThrow();
+  }
+
+  private Story decided() {
+    return returned
+        .on("Wed 11 Mar 2026 14:00")
+        .by(MANAGER)
+        .does(Story.decides("review", Story.fullPanel()));
+  }
+
+  @Nested
+  class An_agency_that_was_asked {
+    @Test
+    void reads_its_own_return_but_not_another_or_the_referral() {
+      assertThat(journal(returned, CLERK))
+          .contains("HEALTH-RETURN")
+          .doesNotContain("POLICE-RETURN", "A fall down the stairs");
+    }
+
+    @Test
+    void does_not_learn_which_other_agencies_are_involved() {
+      assertThat(journal(returned, CLERK)).doesNotContain("police", OFFICER.value());
+      assertThat(review(returned, CLERK).agency()).isEmpty();
+      assertThat(review(returned, CLERK).steps())
+          .singleElement()
+          .satisfies(step -> assertThat(step.agencies()).containsExactly("icb"));
+    }
+
+    @Test
+    void sees_neither_the_circumstances_nor_the_criteria() {
+      assertThat(view(returned, CLERK).assessment().facts().values())
+          .doesNotContainKeys("abuse", "died");
+      assertThat(review(returned, CLERK).tests()).isEmpty();
+    }
+
+    @Test
+    void sees_neither_corrections_to_another_return_nor_its_files() {
+      long police = returned.last().place() - 1;
+      Story amended =
+          returned
+              .by(OFFICER)
+              .does(Story.corrects(police, "note", new Value.Text("CORRECTED")))
+              .by(OFFICER)
+              .does(Story.attaches("returns", Optional.of("police")));
+      assertThat(view(amended, CLERK).journal()).isEqualTo(view(returned, CLERK).journal());
+      assertThat(journal(amended, NURSE)).contains("CORRECTED");
+    }
+
+    @Test
+    void sees_the_outcome_only_once_notified_and_never_the_decision_record() {
+      assertThat(review(decided(), CLERK).step("what-next")).isEmpty();
+
+      Story notified = decided().by(MANAGER).does(Story.done("inform"));
+      assertThat(review(notified, CLERK).step("what-next").flatMap(StepStanding::outcome))
+          .contains("review");
+      assertThat(view(notified, CLERK).journal())
+          .noneMatch(entry -> entry.what() instanceof DecisionMade);
+    }
+
+    @Test
+    void sees_only_its_own_actions() {
+      Story agreed =
+          returned
+              .by(MANAGER)
+              .does(
+                  action("action-1", "police", "POLICE-ACTION"),
+                  action("action-2", "icb", "HEALTH-ACTION"));
+      assertThat(view(agreed, CLERK).assessment().plan().actions())
+          .extracting(ActionStanding::action)
+          .containsExactly("action-2");
+      assertThat(journal(agreed, CLERK)).doesNotContain("POLICE-ACTION");
+    }
+
+    @Test
+    void learns_nothing_from_a_refused_command() {
+      Story decided = decided();
+      Happening attempt = Story.decides("review", Story.fullPanel());
+      List<Reason> all = decided.by(CLERK).isRefused(attempt);
+      List<Reason> told =
+          Engine.visibility(decided.caseFile(), decided.stands(), CLERK)
+              .refusal(List.of(attempt), all);
+      assertThat(all).anyMatch(reason -> reason.kind() != Reason.Kind.AUTHORITY);
+      assertThat(told).isNotEmpty().allMatch(reason -> reason.kind() == Reason.Kind.AUTHORITY);
+    }
+
+    @Test
+    void reads_what_the_framework_explicitly_shares_and_no_more() {
+      Paper paper =
+          new Paper(
+              "returns",
+              "All returns",
+              Rules.rule("NS-M-09", "The agencies see all returns."),
+              "rapid",
+              List.of("returns"),
+              List.of(
+                  new Paper.Access(
+                      INVOLVED, Optional.empty(), Optional.empty(), Optional.empty())));
+      Story shared = returned(Northshire.having(Access.notSet(), Map.of("returns", paper)));
+      assertThat(journal(shared, CLERK))
+          .contains("POLICE-RETURN")
+          .doesNotContain("A fall down the stairs");
+    }
+  }
+
+  @Test
+  void a_referrer_reads_their_own_referral_but_no_other_return() {
+    assertThat(journal(returned, OFFICER))
+        .contains("A fall down the stairs")
+        .doesNotContain("HEALTH-RETURN");
+    assertThat(view(returned, OFFICER).assessment().facts().values()).containsKey("abuse");
+  }
+
+  @Test
+  void the_panel_the_business_unit_and_the_scrutineer_read_the_whole_review() {
+    for (PersonId reader : List.of(NURSE, MANAGER, SCRUTINEER)) {
+      assertThat(view(returned, reader).journal()).isEqualTo(returned.caseFile().journal());
+      assertThat(view(returned, reader).limited()).isEmpty();
+    }
+  }
+
+  @Test
+  void the_reason_for_a_conflict_of_interest_or_a_legal_hold_is_for_those_who_manage_it() {
+    Story story =
+        returned
+            .by(MANAGER)
+            .does(new ConflictDeclared(People.SERGEANT, text("reason", "THE-AUNT")))
+            .by(MANAGER)
+            .does(new HoldPlaced(Optional.empty(), Optional.empty(), text("reason", "AN-INQUEST")));
+    assertThat(journal(story, MANAGER)).contains("THE-AUNT", "AN-INQUEST");
+    for (PersonId reader : List.of(NURSE, SCRUTINEER)) {
+      assertThat(journal(story, reader))
+          .contains("ConflictDeclared", "HoldPlaced")
+          .doesNotContain("THE-AUNT", "AN-INQUEST");
+    }
+    assertThat(journal(story, CLERK)).doesNotContain("ConflictDeclared", "HoldPlaced");
+  }
+
+  @Test
+  void a_person_granted_access_reads_the_review_but_others_do_not_read_why_they_asked() {
+    Story granted =
+        returned
+            .by(People.COMMISSIONER)
+            .does(new AccessAsked(People.COMMISSIONER, text("reason", "A-COMPLAINT")))
+            .by(MANAGER)
+            .does(new AccessGiven(People.COMMISSIONER, day("Tue 31 Mar 2026"), Map.of()));
+    assertThat(journal(granted, People.COMMISSIONER)).contains("HEALTH-RETURN", "A-COMPLAINT");
+    assertThat(journal(granted, MANAGER)).contains("A-COMPLAINT");
+    assertThat(journal(granted, NURSE)).doesNotContain("A-COMPLAINT");
+    assertThat(journal(granted.on("Wed 1 Apr 2026 9:00"), People.COMMISSIONER))
+        .doesNotContain("HEALTH-RETURN");
+  }
+}

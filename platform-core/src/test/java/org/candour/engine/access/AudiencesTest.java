@@ -1,0 +1,26 @@
+package org.candour.engine.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.stream.Stream;
+import org.candour.journal.Happening;
+import org.junit.jupiter.api.Test;
+
+class AudiencesTest {
+  private static Stream<Class<?>> kinds(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(AudiencesTest::kinds)
+        : Stream.of(type);
+  }
+
+  @Test
+  void every_kind_of_journal_entry_has_an_audience() {
+    assertThat(kinds(Happening.class)).isNotEmpty().allSatisfy(Audiences::of);
+  }
+
+  @Test
+  void there_is_no_default_audience() {
+    assertThatThrownBy(() -> Audiences.of(String.class)).hasMessageContaining("No audience");
+  }
+}
