@@ -2156,6 +2156,7 @@ paths:
               schema: { $ref: "#/components/schemas/Paper" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/packs:
     parameters:
@@ -2174,6 +2175,7 @@ paths:
               schema: { $ref: "#/components/schemas/Packs" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
     post:
       operationId: makePackOfReview
@@ -2191,6 +2193,7 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/packs/{number}:
     parameters:
@@ -2211,6 +2214,7 @@ paths:
               schema: { $ref: "#/components/schemas/Pack" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/packs/{number}/notes:
     parameters:
@@ -2243,6 +2247,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/packs/{number}/pdf:
     parameters:
@@ -2277,6 +2282,7 @@ paths:
               schema: { $ref: "#/components/schemas/Pack" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}:
     parameters:
@@ -2301,6 +2307,7 @@ paths:
               schema: { type: string, format: binary }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}:
     parameters:
@@ -3066,6 +3073,7 @@ paths:
               schema: { type: string, format: binary }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/minutes/versions/{version}/word:
     parameters:
@@ -3085,6 +3093,7 @@ paths:
               schema: { type: string, format: binary }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs:
     parameters:
@@ -3103,6 +3112,7 @@ paths:
               schema: { $ref: "#/components/schemas/Packs" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
     post:
       operationId: makePackOfMeeting
@@ -3120,6 +3130,7 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/{number}:
     parameters:
@@ -3140,6 +3151,7 @@ paths:
               schema: { $ref: "#/components/schemas/Pack" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/{number}/notes:
     parameters:
@@ -3172,6 +3184,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/{number}/pdf:
     parameters:
@@ -3206,6 +3219,7 @@ paths:
               schema: { $ref: "#/components/schemas/Pack" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/closure-days:
     parameters:
@@ -6714,12 +6728,14 @@ components:
     PackFile:
       type: object
       description: How far the PDF is. Left out until somebody asks for it.
-      required: [state, done, parts]
+      required: [state, done, parts, percent]
       additionalProperties: false
       properties:
         state: { type: string, enum: [waits, made, failed] }
         done: { type: integer, description: How many parts are ready. }
         parts: { type: integer }
+        percent: { type: integer, description: "The share of the work that is done. 0 while the PDF is queued." }
+        failure: { type: string, description: "Why it failed, as a message for the user." }
     PackPart:
       type: object
       required: [firstPage, pages, shown, passages]

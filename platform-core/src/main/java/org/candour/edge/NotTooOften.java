@@ -8,17 +8,23 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Context;
+import java.security.Principal;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses what is asked too often. Pages and interface each have their own answer. */
+/**
+ * Applies the rate limits and the bulkhead. Pages and the REST API each have their own 429
+ * response.
+ */
 public abstract class NotTooOften implements ContainerRequestFilter, ContainerResponseFilter {
   private static final int NOT_FOUND = 404;
+  private static final Duration RETRY_WHEN_BUSY = Duration.ofSeconds(9);
 
   @Context @Nullable ResourceInfo resource;
   @Context @Nullable HttpServletRequest sent;
   @Inject Paces paces;
+  @Inject BulkheadSlot slot;
   @Inject RejectionLog watch;
 
   @Override
@@ -26,7 +32,25 @@ public abstract class NotTooOften implements ContainerRequestFilter, ContainerRe
     HttpServletRequest from = sent;
     if (from != null) {
       paced().flatMap(p -> paces.wait(p.value(), from)).ifPresent(this::refuse);
+      Principal user = from.getUserPrincipal();
+      if (user != null && isHeavy() && !slot.acquire(tenant(request, user), user.getName())) {
+        refuse(RETRY_WHEN_BUSY);
+      }
     }
+  }
+
+  private boolean isHeavy() {
+    return paced().filter(paced -> paced.value().isHeavy()).isPresent()
+        || Optional.ofNullable(resource)
+            .map(ResourceInfo::getResourceMethod)
+            .filter(method -> method.isAnnotationPresent(Heavy.class))
+            .isPresent();
+  }
+
+  /** A request that is not about one partnership counts against its user alone. */
+  private static String tenant(ContainerRequestContext request, Principal user) {
+    String partnership = request.getUriInfo().getPathParameters().getFirst("partnership");
+    return partnership == null ? "user " + user.getName() : partnership;
   }
 
   @Override

@@ -42,6 +42,11 @@ public enum Pace {
     return atOnce;
   }
 
+  /** Whether these requests also run inside the {@link Bulkhead}. */
+  boolean isHeavy() {
+    return this == TRIAL || this == EXPORT || this == COMPARISON;
+  }
+
   /** How long it takes until one more is allowed. */
   Duration one() {
     return Duration.ofMinutes(1).dividedBy(aMinute);

@@ -40,9 +40,10 @@ import org.candour.printing.Booklet.Unfit;
 final class AttachedSheets {
   private static final long LARGEST = 60L << 20;
 
-  /** They are in memory until the booklet is saved, beside all else that the service does. */
-  private static final long LARGEST_TOGETHER =
-      Math.min(200L << 20, Runtime.getRuntime().maxMemory() / 4);
+  /** The limits for all files of one booklet. They bound the size of the PDF and its time. */
+  private static final long LARGEST_TOGETHER = 200L << 20;
+
+  private static final int MOST_PAGES_TOGETHER = 5_000;
 
   private static final int MOST_PAGES = 500;
 
@@ -58,9 +59,8 @@ final class AttachedSheets {
     ImageIO.setUseCache(false); // it would write the pictures to the disk while it reads them
   }
 
-  private final PDDocument keeps;
-  private final LayerUtility layers;
   private long taken;
+  private int pagesTaken;
 
   /** Why a file cannot be printed. */
   static final class NotFit extends Exception {
@@ -78,21 +78,12 @@ final class AttachedSheets {
   }
 
   /**
-   * For one booklet.
-   *
-   * @param keeps holds what was taken over, until the booklet is saved
-   */
-  AttachedSheets(PDDocument keeps) {
-    this.keeps = keeps;
-    this.layers = new LayerUtility(keeps);
-  }
-
-  /**
    * The pages of a file.
    *
+   * @param keeps holds the imported pages until they are written
    * @throws IOException when it cannot be read from where it is kept
    */
-  List<AttachedSheet> of(Attached file) throws IOException, NotFit {
+  List<AttachedSheet> of(Attached file, PDDocument keeps) throws IOException, NotFit {
     boolean pdf = file.type().equals("application/pdf");
     boolean jpeg = file.type().equals("image/jpeg");
     if (!pdf && !jpeg && !file.type().equals("image/png")) {
@@ -101,17 +92,23 @@ final class AttachedSheets {
     if (file.length() > LARGEST || taken + file.length() > LARGEST_TOGETHER) {
       throw new NotFit(Unfit.LARGE);
     }
-    ByteArrayOutputStream whole = new ByteArrayOutputStream((int) file.length());
-    file.content().writeTo(whole);
-    taken += whole.size();
+    byte[] content = read(file);
+    taken += content.length;
     try {
-      return pdf ? pages(whole.toByteArray()) : List.of(picture(whole.toByteArray(), jpeg));
-    } catch (IOException | RuntimeException e) { // a damaged file fails in either way
+      return pdf ? pages(content, keeps) : List.of(picture(content, jpeg, keeps));
+    } catch (IOException | RuntimeException | StackOverflowError e) { // all signs of damage
       throw new NotFit(Unfit.DAMAGED);
     }
   }
 
-  private AttachedSheet picture(byte[] file, boolean jpeg) throws IOException, NotFit {
+  private static byte[] read(Attached file) throws IOException {
+    ByteArrayOutputStream whole = new ByteArrayOutputStream((int) file.length());
+    file.content().writeTo(whole);
+    return whole.toByteArray();
+  }
+
+  private static AttachedSheet picture(byte[] file, boolean jpeg, PDDocument keeps)
+      throws IOException, NotFit {
     if (jpeg) { // it is taken as it is, and never unpacked
       Photo photo = Photo.of(file);
       return AttachedSheet.of(JPEGFactory.createFromByteArray(keeps, photo.jpeg()), photo.turn());
@@ -139,13 +136,13 @@ final class AttachedSheets {
     }
   }
 
-  private List<AttachedSheet> pages(byte[] file) throws IOException, NotFit {
+  private List<AttachedSheet> pages(byte[] file, PDDocument keeps) throws IOException, NotFit {
     try (PDDocument theirs = opened(file)) {
       int pages = theirs.getNumberOfPages();
       if (pages == 0) {
         throw new NotFit(Unfit.DAMAGED);
       }
-      if (pages > MOST_PAGES) {
+      if (pages > MOST_PAGES || pagesTaken + pages > MOST_PAGES_TOGETHER) {
         throw new NotFit(Unfit.LONG);
       }
       for (PDPage page : theirs.getPages()) {
@@ -155,6 +152,7 @@ final class AttachedSheets {
       if (form != null) {
         form.flatten();
       }
+      LayerUtility layers = new LayerUtility(keeps);
       List<AttachedSheet> sheets = new ArrayList<>();
       for (int i = 0; i < pages; i++) {
         PDPage page = theirs.getPage(i);
@@ -164,6 +162,7 @@ final class AttachedSheets {
         page.setMediaBox(page.getCropBox()); // and a cut one out of its place
         sheets.add(AttachedSheet.of(layers.importPageAsForm(theirs, i), turn));
       }
+      pagesTaken += pages;
       return sheets;
     }
   }

@@ -42,6 +42,9 @@ public record Booklet(
     /** A file as it was attached. */
     record Attached(String type, long length, Source content) implements Body {}
 
+    /** A file that is known not to be printable. It is listed in the contents and has no pages. */
+    record Unprinted(Unfit why) implements Body {}
+
     /** Nothing but why it is not here. */
     record Missing(String why) implements Body {}
   }

@@ -1,16 +1,21 @@
 package org.candour.printing;
 
 import com.openhtmltopdf.outputdevice.helper.BaseRendererBuilder.FontStyle;
+import com.openhtmltopdf.pdfboxout.PDFontSupplier;
 import com.openhtmltopdf.pdfboxout.PdfRendererBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.fontbox.ttf.CmapLookup;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.font.PDFont;
+import org.apache.pdfbox.pdmodel.font.PDType0Font;
 
 /** DejaVu Sans: it has the letters of all languages of Europe, and of Vietnamese names. */
 final class Typeface {
@@ -65,9 +70,29 @@ final class Typeface {
     }
   }
 
-  void useIn(PdfRendererBuilder builder) {
-    builder.useFont(() -> new ByteArrayInputStream(normal), NAME, NORMAL, FontStyle.NORMAL, true);
-    builder.useFont(() -> new ByteArrayInputStream(bold), NAME, BOLD, FontStyle.NORMAL, true);
+  /** The fonts of one document. Its segments share them, so each is embedded once. */
+  record Fonts(PDDocument owner, PDFont normal, PDFont bold) implements AutoCloseable {
+    List<PDFont> all() {
+      return List.of(normal, bold);
+    }
+
+    void useIn(PdfRendererBuilder builder) {
+      builder.useFont(new PDFontSupplier(normal), NAME, NORMAL, FontStyle.NORMAL, true);
+      builder.useFont(new PDFontSupplier(bold), NAME, BOLD, FontStyle.NORMAL, true);
+    }
+
+    @Override
+    public void close() throws IOException {
+      owner.close();
+    }
+  }
+
+  Fonts load() throws IOException {
+    PDDocument owner = new PDDocument();
+    return new Fonts(
+        owner,
+        PDType0Font.load(owner, new ByteArrayInputStream(normal)),
+        PDType0Font.load(owner, new ByteArrayInputStream(bold)));
   }
 
   /**

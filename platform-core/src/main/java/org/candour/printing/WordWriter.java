@@ -133,6 +133,6 @@ public final class WordWriter {
   }
 
   private static List<String> lines(String text) {
-    return text.lines().toList();
+    return LineBreaks.normalize(text).lines().toList();
   }
 }

@@ -2,7 +2,6 @@ package org.candour.scrutiny;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import org.candour.casework.command.Who;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Lists.Membership;
 import org.candour.casework.scrutiny.Scrutinised;
-import org.candour.engine.Engine;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.spreadsheet.ListFile;
 import org.candour.tenancy.PartnershipId;
@@ -92,10 +90,9 @@ public class Scrutiny {
         .toList();
   }
 
-  private List<ReviewFigures> figures(Scrutinised its, Period period) {
-    Instant now = casework.now();
+  private static List<ReviewFigures> figures(Scrutinised its, Period period) {
     return its.cases().stream()
-        .flatMap(c -> Engine.figures(c.caseFile(), now).stream())
+        .flatMap(List::stream)
         .filter(r -> period.covers(r.received()))
         .toList();
   }

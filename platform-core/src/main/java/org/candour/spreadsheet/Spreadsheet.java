@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.LocalDate;
 import java.util.List;
+import org.candour.printing.LineBreaks;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -85,7 +86,7 @@ public final class Spreadsheet {
         } else if (cells[i] instanceof Number number) {
           its.value(next, i, number);
         } else {
-          text(i, cells[i].toString());
+          text(i, LineBreaks.normalize(cells[i].toString()));
         }
       }
       next++;

@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,7 @@ import org.candour.casework.packs.PacksView;
 import org.candour.casework.request.Policies;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.engine.Northshire;
 import org.candour.framework.Framework;
 import org.candour.pathway.Access;
@@ -366,5 +370,46 @@ class PacksTest {
     assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
     assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
+  }
+
+  @Test
+  void says_why_it_failed_and_can_be_created_again(TestStore db) throws IOException {
+    Ground ground = Ground.on(db);
+    ground.attaches("Notes.pdf");
+    done(ground.desk().make(ground.panel().who("manager"), ground.of()));
+    byte[] otherKey = new byte[32];
+    Arrays.fill(otherKey, (byte) 1);
+
+    new PackMaker(
+            db.store(),
+            new Policies(new InventedTexts(RESTRICTED)),
+            ground.panel()::now,
+            Vault.of(new FileKeys(Octets.of(otherKey))),
+            new PackErrands())
+        .turn("node", true);
+
+    PackView.Making failed = ground.seenBy("manager", 1).file().orElseThrow();
+    assertThat(failed.state()).isEqualTo(State.FAILED);
+    assertThat(failed.failure()).contains(PackFailure.STORAGE);
+    ground.makes();
+    assertThat(ground.seenBy("manager", 1).file().orElseThrow().percent()).isEqualTo(100);
+  }
+
+  @Test
+  void a_partnership_gets_one_worker_and_does_not_hold_up_the_others(TestStore db) {
+    Ground busy = Ground.on(db);
+    Ground other = Ground.on(new TestStore(db.server(), db.store(), db.there(), db.here()));
+    done(busy.desk().make(busy.panel().who("manager"), busy.of()));
+    String lease = "packs " + busy.panel().who("manager").partnership().value();
+    db.store()
+        .untilDone(tx -> tx.leases().tryLease(lease, "another worker", Duration.ofMinutes(1)));
+
+    other.makes();
+
+    assertThat(other.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
+    assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.WAITS);
+    db.store().untilDone(tx -> tx.leases().tryLease(lease, "another worker", Duration.ZERO));
+    busy.madeBehindThePages();
+    assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.printing;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -349,5 +350,12 @@ class PrinterTest {
     }
     Made made = print(of(0, attached("Form.pdf", "application/pdf", stamped)));
     assertTrue(made.page(3).contains("Filled in"), made.page(3));
+  }
+
+  @Test
+  void a_line_break_from_word_starts_a_new_line() throws IOException {
+    Made made = print(of(0, written("Police", 0, new Passage.Words("seen\013at\fhome"))));
+
+    assertThat(made.page(3).lines()).containsSequence("seen", "at", "home");
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.printing;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -89,5 +90,13 @@ class WordWriterTest {
   @Test
   void is_the_same_file_whenever_it_is_written() throws IOException {
     assertArrayEquals(written(PAPER), written(PAPER));
+  }
+
+  @Test
+  void keeps_a_line_break_that_was_pasted_from_word() throws IOException {
+    Passage pasted = new Passage.Words("at\013home");
+    try (XWPFDocument document = read(new WrittenPaper("Letter", "", List.of(pasted)))) {
+      assertThat(document.getParagraphs().get(1).getText()).isEqualTo("at\nhome");
+    }
   }
 }

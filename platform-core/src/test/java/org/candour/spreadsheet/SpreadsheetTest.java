@@ -1,6 +1,7 @@
 package org.candour.spreadsheet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,6 +50,14 @@ class SpreadsheetTest {
     assertTrue(sheet.contains("ySplit=\"1\"") && sheet.contains("state=\"frozen\""), sheet);
     assertTrue(sheet.contains("<col min=\"1\" max=\"1\" width=\"40.0\""), sheet);
     assertTrue(part("xl/styles.xml").contains("dd/mm/yyyy"));
+  }
+
+  @Test
+  void keeps_a_line_break_that_was_pasted_from_word() throws IOException {
+    List<List<String>> rows =
+        ReadBack.rows(book -> book.sheet("List", COLUMNS, sheet -> sheet.row("at\013home")), 0);
+
+    assertThat(rows.get(1).get(0)).isEqualTo("at\nhome");
   }
 
   private static String part(String name) throws IOException {

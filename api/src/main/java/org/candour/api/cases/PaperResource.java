@@ -10,6 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import org.candour.api.edge.ApiCallers;
 import org.candour.api.problem.Stopped;
 import org.candour.casework.Casework;
+import org.candour.edge.Heavy;
 
 /** A paper of a review, put together from what has been answered. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
@@ -21,6 +22,7 @@ public class PaperResource {
 
   /** The paper as whoever asks may see it. */
   @GET
+  @Heavy
   public PaperBody read(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

@@ -12,6 +12,7 @@ import org.candour.api.edge.ApiCallers;
 import org.candour.api.problem.Stopped;
 import org.candour.casework.Casework;
 import org.candour.casework.letters.LetterKind;
+import org.candour.edge.Heavy;
 import org.candour.edge.LetterAnswer;
 
 /** A letter about a review as a Word document, to be finished. */
@@ -23,6 +24,7 @@ public class LetterResource {
 
   /** Not found where the policy tells the national Panel nothing of such a review. */
   @GET
+  @Heavy
   public Response letter(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

@@ -26,6 +26,7 @@ import org.candour.casework.command.Who;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesView;
 import org.candour.edge.AtMost;
+import org.candour.edge.Heavy;
 import org.candour.edge.PaperAnswer;
 
 /** The minutes of meetings. */
@@ -94,6 +95,7 @@ public class MinutesResource {
   @GET
   @Path(MEETING + "/versions/{version}/pdf")
   @Produces(MediaType.WILDCARD)
+  @Heavy
   public Response pdf(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
@@ -105,6 +107,7 @@ public class MinutesResource {
   @GET
   @Path(MEETING + "/versions/{version}/word")
   @Produces(MediaType.WILDCARD)
+  @Heavy
   public Response word(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,

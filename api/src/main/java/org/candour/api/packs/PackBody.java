@@ -8,6 +8,7 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.files.FileView;
 import org.candour.casework.packs.PackView;
 import org.candour.casework.store.packs.PackCopyRow;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.printing.Booklet.Unfit;
 import org.candour.printing.Passage;
 
@@ -28,7 +29,9 @@ public record PackBody(
     implements JsonBody {
 
   /** How far the file is. */
-  public record PackFileBody(PackCopyRow.State state, int done, int parts) implements JsonBody {}
+  public record PackFileBody(
+      PackCopyRow.State state, int done, int parts, int percent, Optional<String> failure)
+      implements JsonBody {}
 
   /**
    * One part. Of one that is not for whoever asks, nothing is told but its pages.
@@ -73,7 +76,15 @@ public record PackBody(
         view.cover().marking(),
         view.made(),
         view.pages(),
-        view.file().map(file -> new PackFileBody(file.state(), file.done(), file.parts())),
+        view.file()
+            .map(
+                file ->
+                    new PackFileBody(
+                        file.state(),
+                        file.done(),
+                        file.parts(),
+                        file.percent(),
+                        file.failure().map(PackFailure::message))),
         view.parts().stream().map(PackBody::part).toList());
   }
 

@@ -19,6 +19,7 @@ import org.candour.api.problem.Stopped;
 import org.candour.casework.packs.PackDesk;
 import org.candour.casework.packs.PackOf;
 import org.candour.edge.AtMost;
+import org.candour.edge.Heavy;
 import org.candour.edge.PackAnswer;
 
 /** The packs of a review. */
@@ -44,6 +45,7 @@ public class ReviewPacksResource {
 
   /** All of them. */
   @GET
+  @Heavy
   public PacksBody list() {
     return desk.list(callers.in(partnership), of())
         .map(PacksBody::of)
@@ -52,6 +54,7 @@ public class ReviewPacksResource {
 
   /** Make one, of what is in none yet. */
   @POST
+  @Heavy
   public Response make(@Context UriInfo here) {
     return Settled.made(
         desk.make(callers.in(partnership), of()),
@@ -63,6 +66,7 @@ public class ReviewPacksResource {
   /** One of them. */
   @GET
   @Path("{number}")
+  @Heavy
   public PackBody one(@PathParam("number") int number) {
     return desk.view(callers.in(partnership), of(), number)
         .map(PackBody::of)
@@ -74,6 +78,7 @@ public class ReviewPacksResource {
   @Path("{number}/notes")
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(PackNotes.LARGEST)
+  @Heavy
   public PackBody note(@PathParam("number") int number, Form form) {
     return PackNotes.keep(desk, callers.in(partnership), of(), number, form);
   }
@@ -81,6 +86,7 @@ public class ReviewPacksResource {
   /** Ask for its file. */
   @POST
   @Path("{number}/pdf")
+  @Heavy
   public PackBody ask(@PathParam("number") int number) {
     return desk.ask(callers.in(partnership), of(), number)
         .map(PackBody::of)

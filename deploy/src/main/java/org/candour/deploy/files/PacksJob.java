@@ -3,6 +3,7 @@ package org.candour.deploy.files;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
@@ -10,7 +11,10 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -20,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes packs: at once where somebody asked for one on this node, and every minute whatever another
  * node or an earlier start has left.
+ *
+ * <p>The server's scheduler only wakes a worker. It has a single thread, so a long pack on it would
+ * hold up email and every other job.
  */
 @ApplicationScoped
 public class PacksJob {
@@ -27,11 +34,16 @@ public class PacksJob {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final int LEFT_BY_OTHERS = 60;
 
+  /** Two, so that one partnership's long pack does not delay the others. */
+  private static final int WORKERS = 2;
+
   private final String node = UUID.randomUUID().toString();
   private final PackMaker maker;
   private int turns;
 
   @Resource @Nullable ManagedScheduledExecutorService executor;
+  @Resource @Nullable ManagedThreadFactory threads;
+  private @Nullable ExecutorService workers;
   private @Nullable ScheduledFuture<?> going;
 
   /** For the container's proxy only. */
@@ -47,23 +59,39 @@ public class PacksJob {
   }
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
+    // no queue: a wake-up is dropped while both workers are busy, and the next comes in a second
+    ExecutorService pool =
+        new ThreadPoolExecutor(
+            0,
+            WORKERS,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            Optional.ofNullable(threads).orElseThrow(),
+            new ThreadPoolExecutor.DiscardPolicy());
+    workers = pool;
     going =
         Optional.ofNullable(executor)
             .orElseThrow()
             .scheduleWithFixedDelay(
-                this::turn, PAUSE.toSeconds(), PAUSE.toSeconds(), TimeUnit.SECONDS);
+                () -> wake(pool), PAUSE.toSeconds(), PAUSE.toSeconds(), TimeUnit.SECONDS);
   }
 
   @PreDestroy
   void stop() {
     Optional.ofNullable(going).ifPresent(its -> its.cancel(false));
+    Optional.ofNullable(workers).ifPresent(ExecutorService::shutdown);
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
-  private void turn() {
+  private void wake(ExecutorService pool) {
+    turns = (turns + 1) % LEFT_BY_OTHERS;
+    boolean everywhere = turns == 0;
+    pool.execute(() -> turn(everywhere));
+  }
+
+  private void turn(boolean everywhere) {
     try {
-      turns = (turns + 1) % LEFT_BY_OTHERS;
-      maker.turn(node, turns == 0);
+      maker.turn(node + " " + Thread.currentThread().getId(), everywhere);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, "packs were not made in this turn", e);
     }

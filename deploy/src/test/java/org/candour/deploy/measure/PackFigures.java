@@ -73,7 +73,7 @@ class PackFigures {
   private static String whenMade(AtPages manager, String pack)
       throws IOException, InterruptedException {
     String page = manager.page(pack);
-    while (page.contains("is being made")) {
+    while (page.contains("<progress")) {
       Thread.sleep(500);
       page = manager.page(pack);
     }

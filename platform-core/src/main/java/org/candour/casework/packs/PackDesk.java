@@ -120,6 +120,14 @@ public class PackDesk {
           "The business unit puts packs together.", "Ask it to make one, or to add what is new.");
     }
     Optional<PackRow> unfinished = before.stream().filter(row -> row.laid().isEmpty()).findFirst();
+    Optional<String> excess = PackLimits.excess(fresh(all, before));
+    if (unfinished.isEmpty() && excess.isPresent()) {
+      return refused(
+          "The pack is too large to create. " + excess.get(),
+          of instanceof PackOf.OfMeeting
+              ? "Create a pack for each review instead, or move a case to another meeting."
+              : "Read the returns in the case, or ask the agencies to send shorter ones.");
+    }
     if (unfinished.isPresent()) { // one that failed is made after all
       ask(request, unfinished.get(), "");
     } else if (fresh(all, before).isEmpty()) {

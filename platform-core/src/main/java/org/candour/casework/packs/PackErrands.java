@@ -1,26 +1,28 @@
 package org.candour.casework.packs;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Where somebody has just asked for a pack on this node, so that it is begun at once. What is to be
- * made stands in the store: nothing is lost with this.
+ * The partnerships that are waiting for a PDF on this node, in turn order. Each is queued once,
+ * however many it has asked for. The requests themselves are in the database, so a restart loses
+ * nothing.
  */
 @ApplicationScoped
 public class PackErrands {
-  private final Set<PartnershipId> wanted = ConcurrentHashMap.newKeySet();
+  private final Set<PartnershipId> queue = new LinkedHashSet<>();
 
-  void begin(PartnershipId partnership) {
-    wanted.add(partnership);
+  synchronized void begin(PartnershipId partnership) {
+    queue.add(partnership);
   }
 
-  /** Those since this was last asked. */
-  public Set<PartnershipId> take() {
-    Set<PartnershipId> taken = Set.copyOf(wanted);
-    wanted.removeAll(taken);
-    return taken;
+  /** Removes and returns the partnership that has waited longest. */
+  synchronized Optional<PartnershipId> next() {
+    Optional<PartnershipId> first = queue.stream().findFirst();
+    first.ifPresent(queue::remove);
+    return first;
   }
 }

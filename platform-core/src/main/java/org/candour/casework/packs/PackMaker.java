@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.casework.command.Who;
@@ -22,6 +23,7 @@ import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.packs.PackCopyRow;
 import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.casework.store.packs.PackRow;
 import org.candour.printing.Booklet;
 import org.candour.printing.Booklet.Body;
@@ -29,14 +31,17 @@ import org.candour.printing.Booklet.Printed;
 import org.candour.printing.Printer;
 import org.candour.tenancy.PartnershipId;
 
-/** Makes the files of packs behind the pages, one at a time: each is in memory as a whole. */
+/**
+ * Builds the PDFs of packs in the background. Partnerships take turns, one PDF each, and a lease
+ * keeps each partnership to one worker on any node.
+ */
 @ApplicationScoped
 public class PackMaker {
   private static final Logger LOG = Logger.getLogger(PackMaker.class.getName());
-  private static final String LEASE = "packs";
+  private static final String LEASE = "packs ";
 
-  /** After this another node goes on, if this one was stopped in the middle. */
-  private static final Duration LONGEST = Duration.ofMinutes(10);
+  /** The lease is renewed with each progress report. Another worker takes over when it expires. */
+  private static final Duration LONGEST = Duration.ofMinutes(3);
 
   private static final Duration TOLD_EVERY = Duration.ofMillis(500);
 
@@ -69,60 +74,65 @@ public class PackMaker {
   }
 
   /**
-   * Makes what waits, unless another node is at it.
+   * Builds waiting PDFs until none is left that this worker can take.
    *
-   * @param node the name of this node
-   * @param everywhere whether to look in all partnerships, and not where somebody has just asked
+   * @param worker a name that no other worker on any node has
+   * @param everywhere whether to look in all partnerships, for requests made on other nodes
    */
-  public void turn(String node, boolean everywhere) {
-    List<PartnershipId> where =
-        everywhere
-            ? store.untilDone(tx -> tx.partnerships().all()).stream().map(p -> p.id()).toList()
-            : List.copyOf(errands.take());
-    if (where.isEmpty()) {
-      return;
+  public void turn(String worker, boolean everywhere) {
+    if (everywhere) {
+      store.untilDone(tx -> tx.partnerships().all()).forEach(row -> errands.begin(row.id()));
     }
-    if (!store.untilDone(tx -> tx.leases().tryLease(LEASE, node, LONGEST))) {
-      where.forEach(errands::begin); // in a moment, when the other one is through
-      return;
-    }
+    List<PartnershipId> busy = new ArrayList<>();
     try {
-      where.forEach(p -> all(p, node));
+      for (Optional<PartnershipId> next = errands.next(); next.isPresent(); next = errands.next()) {
+        PartnershipId p = next.get();
+        if (firstWaiting(p).isEmpty()) {
+          continue;
+        }
+        if (!lease(p, worker, LONGEST)) {
+          busy.add(p);
+          continue;
+        }
+        try {
+          firstWaiting(p).ifPresent(pack -> buildOldestRequest(p, pack, worker));
+        } finally {
+          lease(p, worker, Duration.ZERO);
+        }
+        errands.begin(p); // at the back of the queue, in case it has more
+      }
     } finally {
-      store.untilDone(tx -> tx.leases().tryLease(LEASE, node, Duration.ZERO));
+      busy.forEach(errands::begin);
     }
   }
 
-  private void all(PartnershipId p, String node) {
-    List<PackRow> waiting = store.untilDone(tx -> tx.packs().waiting(p, 1));
-    while (!waiting.isEmpty()) {
-      PackRow pack = waiting.get(0);
-      store.untilDone(tx -> tx.packs().copies(p, pack.id())).stream()
-          .filter(copy -> copy.state() == State.WAITS)
-          .forEach(copy -> one(p, pack, copy));
-      store.untilDone(tx -> tx.leases().tryLease(LEASE, node, LONGEST));
-      waiting = store.untilDone(tx -> tx.packs().waiting(p, 1));
-    }
+  private Optional<PackRow> firstWaiting(PartnershipId p) {
+    return store.untilDone(tx -> tx.packs().waiting(p, 1)).stream().findFirst();
   }
 
-  /**
-   * Whatever comes of it, it does not wait any more: one that cannot be made is not tried again.
-   */
-  private void one(PartnershipId p, PackRow pack, PackCopyRow asked) {
-    PackCopyRow ended =
-        new PackCopyRow(
-            pack.id(),
-            asked.readers(),
-            asked.person(),
-            asked.asked(),
-            State.FAILED,
-            0,
-            0,
-            Optional.empty());
+  private boolean lease(PartnershipId p, String worker, Duration length) {
+    return store.untilDone(tx -> tx.leases().tryLease(LEASE + p.value(), worker, length));
+  }
+
+  private void buildOldestRequest(PartnershipId p, PackRow pack, String worker) {
+    store.untilDone(tx -> tx.packs().copies(p, pack.id())).stream()
+        .filter(copy -> copy.state() == State.WAITS)
+        .min(Comparator.comparing(PackCopyRow::asked))
+        .ifPresent(copy -> one(p, pack, copy, worker));
+  }
+
+  /** The request always ends as made or failed. A failed one is retried only if asked for again. */
+  private void one(PartnershipId p, PackRow pack, PackCopyRow asked, String worker) {
+    PackCopyRow ended = asked.failed(PackFailure.INTERNAL);
     try {
-      ended = made(p, pack, asked).orElse(ended);
-    } catch (IOException | RuntimeException e) { // what it says may repeat what is in the pack
+      ended = made(p, pack, asked, worker);
+    } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+      // the message may quote the pack, so it is not logged
       LOG.log(Level.WARNING, "a pack could not be made: {0}", e.getClass().getName());
+      if (e instanceof IOException) {
+        ended =
+            asked.failed(e instanceof Printer.NoRoom ? PackFailure.NO_ROOM : PackFailure.STORAGE);
+      }
     } finally {
       PackCopyRow now = ended;
       boolean kept = store.untilDone(tx -> tx.packs().end(p, asked, now));
@@ -133,48 +143,43 @@ public class PackMaker {
   }
 
   /** What whoever asked for it may read today, and what they may not, as empty pages. */
-  private Optional<PackCopyRow> made(PartnershipId p, PackRow pack, PackCopyRow asked)
+  private PackCopyRow made(PartnershipId p, PackRow pack, PackCopyRow asked, String worker)
       throws IOException {
     Optional<Found> found =
         queries
             .read(new Who(p, asked.person()), request -> found(request, pack))
             .flatMap(its -> its);
     if (found.isEmpty()) {
-      return Optional.empty();
+      return asked.failed(PackFailure.NO_ACCESS);
     }
     Assembled all = found.get().all();
     Optional<Laid> before = pack.laid().map(Laid::read);
     List<PackedPart> parts = before.isPresent() ? List.of() : fresh(p, pack, all);
+    if (PackLimits.excess(parts).isPresent()) { // an earlier release accepted the request
+      return asked.failed(PackFailure.TOO_LARGE);
+    }
     Booklet booklet =
         booklet(
             found.get().cover(),
             before.map(Laid::front).orElse(0),
             before.map(laid -> again(p, laid, all)).orElseGet(() -> first(p, parts)));
+    Consumer<Printer.Progress> progress = reporter(p, asked, booklet.parts().size(), worker);
+    progress.accept(new Printer.Progress(0, 0));
     List<Printed> printed = new ArrayList<>();
     String file =
         files.keep(
-            p,
-            queries.now(),
-            out ->
-                printed.add(
-                    Press.PRINTER.print(booklet, out, telling(p, asked, booklet.parts().size()))));
-    Laid laid =
-        before.orElseGet(
-            () -> {
-              Laid now = Laid.of(parts, printed.get(0));
-              store.untilDone(tx -> tx.packs().lay(p, pack.id(), now.written()));
-              return now;
-            });
-    return Optional.of(
-        new PackCopyRow(
-            pack.id(),
-            all.readers(laid),
-            asked.person(),
-            asked.asked(),
-            State.MADE,
-            booklet.parts().size(),
-            booklet.parts().size(),
-            Optional.of(file)));
+            p, queries.now(), out -> printed.add(Press.PRINTER.print(booklet, out, progress)));
+    Laid laid = before.orElseGet(() -> Laid.of(parts, printed.get(0)));
+    if (before.isEmpty() && !store.untilDone(tx -> tx.packs().lay(p, pack.id(), laid.written()))) {
+      // another node fixed the page numbers first, and this file has to agree with them
+      files.remove(p, file);
+      PackRow laidOut =
+          store
+              .untilDone(tx -> tx.packs().of(p, pack.subject(), pack.about()))
+              .get(pack.number() - 1);
+      return made(p, laidOut, asked, worker);
+    }
+    return asked.made(all.readers(laid), booklet.parts().size(), file);
   }
 
   private record Found(Assembled all, Cover cover) {}
@@ -212,9 +217,20 @@ public class PackMaker {
         .map(
             slot ->
                 Optional.ofNullable(theirs.get(slot.key()))
-                    .map(part -> part(p, part, slot.place().pages()))
+                    .map(part -> again(p, part, slot.place()))
                     .orElseGet(() -> kept(slot.place().pages())))
         .toList();
+  }
+
+  /** A file that was left out stays out, even if a smaller copy would have room for it. */
+  private Booklet.Part again(PartnershipId p, PackedPart part, Booklet.Place place) {
+    return place
+        .unfit()
+        .map(
+            why ->
+                new Booklet.Part(
+                    part.group(), part.title(), part.from(), new Body.Unprinted(why), 0))
+        .orElseGet(() -> part(p, part, place.pages()));
   }
 
   private Booklet.Part part(PartnershipId p, PackedPart part, int pages) {
@@ -241,16 +257,18 @@ public class PackMaker {
         pages);
   }
 
-  /** Says how far it is, not more often than anybody looks. */
-  private IntConsumer telling(PartnershipId p, PackCopyRow asked, int parts) {
-    long[] last = {System.nanoTime()};
-    return done -> {
-      if (System.nanoTime() - last[0] > TOLD_EVERY.toNanos()) {
-        last[0] = System.nanoTime();
+  /** Stores the progress and renews the lease, at most twice a second. */
+  private Consumer<Printer.Progress> reporter(
+      PartnershipId p, PackCopyRow asked, int parts, String worker) {
+    long[] due = {System.nanoTime()};
+    return progress -> {
+      if (System.nanoTime() - due[0] >= 0) {
+        due[0] = System.nanoTime() + TOLD_EVERY.toNanos();
+        int percent = Math.max(1, progress.percent()); // 0 means that it has not started
         store.untilDone(
             tx -> {
-              tx.packs().further(p, asked, done, parts);
-              return true;
+              tx.packs().further(p, asked, progress.parts(), parts, percent);
+              return tx.leases().tryLease(LEASE + p.value(), worker, LONGEST);
             });
       }
     };

@@ -8,6 +8,7 @@ import org.candour.casework.files.FileView;
 import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.printing.Booklet.Place;
 import org.candour.printing.Passage;
 
@@ -39,7 +40,8 @@ public record PackView(
   }
 
   /** How far a file is. */
-  public record Making(State state, int done, int parts) {}
+  public record Making(
+      State state, int done, int parts, int percent, Optional<PackFailure> failure) {}
 
   /** Whether what it is made of is settled, so that it can be read. */
   public boolean readable() {

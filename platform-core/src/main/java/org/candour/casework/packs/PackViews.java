@@ -75,7 +75,11 @@ record PackViews(Request request, PackOf of, Assembled all, PackRow row, int las
         Cover.of(all, row, by(request, row)),
         laid.map(Laid::pages).orElse(0),
         laid.map(this::parts).orElse(List.of()),
-        copy().map(copy -> new Making(copy.state(), copy.done(), copy.parts())));
+        copy()
+            .map(
+                copy ->
+                    new Making(
+                        copy.state(), copy.done(), copy.parts(), copy.percent(), copy.failure())));
   }
 
   private List<Part> parts(Laid laid) {

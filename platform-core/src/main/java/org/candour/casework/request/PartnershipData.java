@@ -1,7 +1,6 @@
 package org.candour.casework.request;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,9 +43,6 @@ import org.candour.time.WorkingCalendar;
  * once.
  */
 public final class PartnershipData {
-  /** How many journals are read by one statement. */
-  private static final int TOGETHER = 200;
-
   private final PartnershipId p;
   private final Store.Tx tx;
   private final History history;
@@ -166,13 +162,12 @@ public final class PartnershipData {
     return new CaseFile(Subject.ofCase(caseId), entries, history, calendar, appointments);
   }
 
-  /** The cases of these rows, read together, so many at once. */
+  /**
+   * The cases of these rows, loaded in batches as the list is iterated. Iterate once, inside this
+   * transaction, and keep only what is derived from each case.
+   */
   public List<StoredCase> storedCases(List<CaseRow> rows) {
-    List<StoredCase> all = new ArrayList<>();
-    for (int from = 0; from < rows.size(); from += TOGETHER) {
-      all.addAll(together(rows.subList(from, Math.min(rows.size(), from + TOGETHER))));
-    }
-    return all;
+    return new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::together);
   }
 
   private List<StoredCase> together(List<CaseRow> rows) {

@@ -2,14 +2,15 @@ package org.candour.casework.scrutiny;
 
 import java.util.List;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.StoredCase;
+import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
  * The cases of one partnership that a scrutineer may read.
  *
  * @param caller where the scrutineer stands there
+ * @param cases the figures of the reviews of each case; the cases themselves may not fit in memory
  */
-public record Scrutinised(Caller caller, List<StoredCase> cases) {
+public record Scrutinised(Caller caller, List<List<ReviewFigures>> cases) {
   public Scrutinised {
     cases = List.copyOf(cases);
   }

@@ -1,5 +1,6 @@
 package org.candour.casework.scrutiny;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
@@ -12,11 +13,11 @@ import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
 import org.candour.casework.request.Request;
-import org.candour.casework.request.StoredCase;
 import org.candour.casework.request.Undone;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 import org.candour.engine.Engine;
+import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
  * What somebody reads who scrutinises a partnership or runs it: cases of a period, and samples for
@@ -35,12 +36,14 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
                 : Optional.empty());
   }
 
-  private static Scrutinised cases(Request request, Period period) {
+  private Scrutinised cases(Request request, Period period) {
     List<CaseRow> rows =
         request.tx().cases().received(request.partnership(), period.start(), period.end());
-    List<StoredCase> cases =
+    Instant now = queries.now();
+    List<List<ReviewFigures>> cases =
         request.data().storedCases(rows).stream()
             .filter(one -> !Engine.access(one.caseFile()).excluded().containsKey(request.person()))
+            .map(one -> Engine.figures(one.caseFile(), now))
             .toList();
     request.readings().compared(request.caller());
     return new Scrutinised(request.caller(), cases);

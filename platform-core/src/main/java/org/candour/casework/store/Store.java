@@ -249,6 +249,9 @@ public interface Store {
     /** The same of several subjects. */
     List<StoredValue> valuesOfAll(PartnershipId p, Collection<String> subjects);
 
+    /** The bytes of personal values of each of these subjects that has any. */
+    Map<String, Long> valueSizes(PartnershipId p, Collection<String> subjects);
+
     /**
      * Removes one value and its salt for good. The entry and its commitment stay, so the chain
      * still verifies. True when there was something to erase.

@@ -10,8 +10,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.StoredValue;
@@ -80,6 +82,23 @@ public final class SqlJournals implements Store.Journals {
             VALUES + "subject in (" + Sql.placeholders(subjects) + ") order by subject, place, id",
             SqlJournals::value,
             keys(p, subjects));
+  }
+
+  @Override
+  public Map<String, Long> valueSizes(PartnershipId p, Collection<String> subjects) {
+    if (subjects.isEmpty()) {
+      return Map.of();
+    }
+    return sql
+        .query(
+            "select subject, sum(length(content)) from personal_value where partnership = ?"
+                + " and subject in ("
+                + Sql.placeholders(subjects)
+                + ") group by subject",
+            row -> Map.entry(row.getString(1), row.getLong(2)),
+            keys(p, subjects))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private static List<Object> keys(PartnershipId p, Collection<String> subjects) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.store.packs.PackCopyRow;
 import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.casework.store.packs.PackRow;
 import org.candour.casework.store.packs.Packs;
 import org.candour.persistence.row.ColumnTimes;
@@ -87,11 +88,12 @@ public record SqlPacks(Sql sql) implements Packs {
   }
 
   @Override
-  public void further(PartnershipId p, PackCopyRow copy, int done, int parts) {
+  public void further(PartnershipId p, PackCopyRow copy, int done, int parts, int percent) {
     sql.update(
-        "update pack_copy set done = ?, parts = ?" + COPY,
+        "update pack_copy set done = ?, parts = ?, percent = ?" + COPY + " and state = 'WAITS'",
         done,
         parts,
+        percent,
         p.value(),
         copy.pack(),
         copy.readers());
@@ -111,7 +113,7 @@ public record SqlPacks(Sql sql) implements Packs {
     return there
         && sql.insertNew(
             "insert into pack_copy (partnership, pack, readers, person, asked_at, state, done,"
-                + " parts, file) values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                + " parts, percent, failure, file) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             p.value(),
             now.pack(),
             now.readers(),
@@ -120,6 +122,8 @@ public record SqlPacks(Sql sql) implements Packs {
             now.state().name(),
             now.done(),
             now.parts(),
+            now.percent(),
+            now.failure().map(PackFailure::name).orElse(null),
             now.file().orElse(null));
   }
 
@@ -143,6 +147,8 @@ public record SqlPacks(Sql sql) implements Packs {
         State.valueOf(row.getString("state")),
         row.getInt("done"),
         row.getInt("parts"),
+        row.getInt("percent"),
+        Optional.ofNullable(row.getString("failure")).map(PackFailure::valueOf),
         Optional.ofNullable(row.getString("file")));
   }
 }

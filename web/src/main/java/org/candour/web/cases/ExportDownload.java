@@ -12,6 +12,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.casework.record.Exports;
+import org.candour.edge.Pace;
+import org.candour.edge.Paced;
 import org.candour.web.shared.PageCallers;
 
 /** A case, or the proof of one decision, as a file to download. No page, so no controller. */
@@ -25,6 +27,7 @@ public class ExportDownload {
 
   @GET
   @Path("export")
+  @Paced(Pace.EXPORT)
   public Response export(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
@@ -34,6 +37,7 @@ public class ExportDownload {
 
   @GET
   @Path("history/{place: \\d{1,9}}/proof")
+  @Paced(Pace.EXPORT)
   public Response proof(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

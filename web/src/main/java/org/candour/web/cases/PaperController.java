@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.PaperView;
 import org.candour.casework.request.Caller;
+import org.candour.edge.Heavy;
 import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
@@ -28,6 +29,7 @@ public class PaperController {
   @Inject Pages pages;
 
   @GET
+  @Heavy
   public Response show(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

@@ -36,6 +36,7 @@ public final class Escaping implements ReferenceInsertionEventHandler {
         case '>' -> out.append("&gt;");
         case '"' -> out.append("&quot;");
         case '\'' -> out.append("&#39;");
+        case 0x0b, 0x0c -> out.append('\n'); // Word's line and page breaks, which browsers hide
         default -> out.append(c);
       }
     }

@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.letters.LetterKind;
+import org.candour.edge.Heavy;
 import org.candour.edge.LetterAnswer;
 import org.candour.web.shared.PageCallers;
 
@@ -24,6 +25,7 @@ public class LetterDownload {
   @Inject Casework casework;
 
   @GET
+  @Heavy
   public Response letter(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

@@ -12,6 +12,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.minutes.MinutesPaper;
+import org.candour.edge.Heavy;
 import org.candour.edge.PaperAnswer;
 import org.candour.printing.WrittenPaper;
 import org.candour.web.shared.PageCallers;
@@ -39,6 +40,7 @@ public class MinutesFile {
 
   /** What whoever asks may read of them. */
   @GET
+  @Heavy
   public Response file(@PathParam("form") String form, @Context SecurityContext security) {
     WrittenPaper paper =
         casework

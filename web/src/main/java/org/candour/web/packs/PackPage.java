@@ -9,6 +9,7 @@ import org.candour.casework.packs.PackView;
 import org.candour.casework.packs.PackView.Making;
 import org.candour.casework.packs.PackView.Part;
 import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.printing.Booklet.Place;
 import org.candour.printing.Booklet.Unfit;
 import org.candour.printing.Passage;
@@ -22,7 +23,9 @@ import org.candour.web.shared.Addresses;
  * @param all where the other packs are
  * @param later the newest supplement that came after it; empty when it is the last
  * @param file how far its file is: none, waits, made or failed
- * @param percent how much of the file is ready
+ * @param percent how much of the file is ready; 0 while it is queued
+ * @param failure why the file could not be created; empty if it did not fail
+ * @param progressOnly whether this is the progress page, which leaves out the parts
  */
 public record PackPage(
     String title,
@@ -34,6 +37,8 @@ public record PackPage(
     String pages,
     String file,
     int percent,
+    String failure,
+    boolean progressOnly,
     List<Block> cover,
     List<Section> sections) {
 
@@ -74,11 +79,14 @@ public record PackPage(
       String note,
       List<Block> blocks) {}
 
-  static PackPage of(PackView view, PackFrame frame) {
+  /** The progress page, if it is asked for and the PDF is still being built; otherwise the pack. */
+  static PackPage of(PackView view, PackFrame frame, boolean progress) {
+    boolean waits = view.file().filter(file -> file.state() == State.WAITS).isPresent();
+    boolean progressOnly = !view.readable() || (progress && waits);
     String number = view.cover().number();
     List<Section> sections = new ArrayList<>();
     String group = "";
-    for (Part part : view.parts()) {
+    for (Part part : progressOnly ? List.<Part>of() : view.parts()) {
       String its = part.group().equals(group) ? "" : part.group();
       group = part.group().isEmpty() ? group : part.group();
       if (part.shown() || part.place().pages() > 0) {
@@ -94,13 +102,11 @@ public record PackPage(
         view.readable(),
         PacksPage.pages(view.pages()),
         view.file().map(file -> state(file.state())).orElse("none"),
-        view.file().filter(its -> its.parts() > 0).map(PackPage::percent).orElse(0),
+        view.file().map(Making::percent).orElse(0),
+        view.file().flatMap(Making::failure).map(PackFailure::message).orElse(""),
+        progressOnly,
         blocks(view.cover().says(), List.of(), 0, number),
         sections);
-  }
-
-  private static int percent(Making its) {
-    return 100 * its.done() / its.parts();
   }
 
   private static String state(State state) {

@@ -51,12 +51,14 @@ public class PackPages {
             list(status, desk.list(who, of).orElseThrow(NotFoundException::new), reasons));
   }
 
-  Response show(Who who, PackOf of, int number, @Nullable String done) {
+  Response show(Who who, PackOf of, int number, @Nullable String done, boolean progress) {
     PackView view = desk.view(who, of, number).orElseThrow(NotFoundException::new);
     PackFrame frame = frame(view);
     return frame.declare().isEmpty()
         ? pages.show(
-            "packs/pack.vm", frame.page().saying(Done.words(done)), PackPage.of(view, frame))
+            "packs/pack.vm",
+            frame.page().saying(Done.words(done)),
+            PackPage.of(view, frame, progress))
         : Pages.goTo(frame.declare());
   }
 
@@ -77,6 +79,6 @@ public class PackPages {
                 : desk.ask(who, of, number))
             .orElseThrow(NotFoundException::new);
     String address = frame(view).address() + "/" + number;
-    return note ? Pages.goTo(address, Done.NOTED) : Pages.goTo(address);
+    return note ? Pages.goTo(address, Done.NOTED) : Pages.goTo(address + "?progress=true");
   }
 }

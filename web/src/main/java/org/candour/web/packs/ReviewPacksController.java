@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.packs.PackOf;
 import org.candour.edge.AtMost;
+import org.candour.edge.Heavy;
 import org.candour.web.form.Submitted;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.SentForm;
@@ -40,28 +41,33 @@ public class ReviewPacksController {
   }
 
   @GET
+  @Heavy
   public Response list(@Context SecurityContext security) {
     return packs.list(PageCallers.who(partnership, security), of());
   }
 
   @POST
+  @Heavy
   public Response make(@Context SecurityContext security) {
     return packs.make(PageCallers.who(partnership, security), of());
   }
 
   @GET
   @Path("{number: [0-9]{1,6}}")
+  @Heavy
   public Response show(
       @PathParam("number") int number,
       @QueryParam("done") @Nullable String done,
+      @QueryParam("progress") boolean progress,
       @Context SecurityContext security) {
-    return packs.show(PageCallers.who(partnership, security), of(), number, done);
+    return packs.show(PageCallers.who(partnership, security), of(), number, done, progress);
   }
 
   /** {@code do} says what: a note of one's own, or else the file. */
   @POST
   @Path("{number: [0-9]{1,6}}")
   @AtMost(SentForm.NARRATIVES)
+  @Heavy
   public Response act(
       @PathParam("number") int number,
       MultivaluedMap<String, String> form,

@@ -15,6 +15,7 @@ import org.candour.casework.Casework;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.criteria.Value;
+import org.candour.edge.Heavy;
 import org.candour.edge.ListAnswer;
 import org.candour.form.Field;
 import org.candour.web.shared.PageCallers;
@@ -31,6 +32,7 @@ public class ChronologyDownload {
   @Inject Casework casework;
 
   @GET
+  @Heavy
   public Response workbook(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

@@ -19,6 +19,7 @@ import org.candour.casework.Casework;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.edge.AtMost;
+import org.candour.edge.Heavy;
 import org.candour.time.Civil;
 import org.candour.web.cases.CaseHead;
 import org.candour.web.form.FieldError;
@@ -69,6 +70,7 @@ public class ChronologySheetController {
   @POST
   @TakesFile
   @AtMost(LARGEST)
+  @Heavy
   public Response read(
       MultivaluedMap<String, String> form,
       @Context HttpServletRequest http,

@@ -10,6 +10,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.store.ReadKind;
+import org.candour.edge.Heavy;
 import org.candour.web.cases.CaseHead;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
@@ -21,6 +22,7 @@ public class SentChronologyDownload {
   @Inject PageCallers callers;
 
   @GET
+  @Heavy
   public Response workbook(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,

@@ -143,8 +143,7 @@ public record ProblemPage(
               "You have asked for this too often",
               List.of(
                   "Nothing was saved. Wait a minute, go back and try again.",
-                  "If it goes on although you did not, others at your address may be asking too:"
-                      + " tell the people who run the service."));
+                  "This can also happen when others are creating packs or downloading large files. If it goes on, tell the people who run the service."));
       case 500, 502, 503, 504 ->
           new ProblemPage(
               status,

@@ -1,5 +1,6 @@
 package org.candour.web.packs;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import org.candour.casework.packs.PackView.Making;
 import org.candour.casework.packs.PackView.Part;
 import org.candour.casework.packs.PacksView;
 import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
 import org.candour.printing.Booklet.Place;
 import org.candour.printing.Passage;
 import org.candour.rule.Reason;
@@ -45,7 +47,7 @@ class PackPageTest {
             List.of(parts),
             file);
     PackFrame frame = PackFrame.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
-    return Render.page("packs/pack.vm", frame.page(), PackPage.of(view, frame));
+    return Render.page("packs/pack.vm", frame.page(), PackPage.of(view, frame, true));
   }
 
   private static Part part(Place place, boolean shown, Passage... passages) {
@@ -71,7 +73,7 @@ class PackPageTest {
     String page =
         page(
             7,
-            Optional.of(new Making(State.MADE, 2, 2)),
+            Optional.of(new Making(State.MADE, 2, 2, 100, Optional.empty())),
             part(
                 new Place(3, 3, List.of(3, 4, 4, 5), Optional.empty()),
                 true,
@@ -92,10 +94,16 @@ class PackPageTest {
 
   @Test
   void says_how_far_it_is_while_it_is_being_made() {
-    assertTrue(
-        page(0, Optional.of(new Making(State.WAITS, 1, 4))).contains("value=\"25\""),
-        "a quarter is ready");
-    assertTrue(page(0, Optional.of(new Making(State.FAILED, 0, 0))).contains("Begin again"));
+    assertThat(page(0, waiting(0))).contains("The pack is waiting to start.");
+    assertThat(page(0, waiting(25)))
+        .contains("The pack is being created: 25% done.", "value=\"25\"")
+        .contains("/packs/1?progress=true\">Check progress");
+    Making failed = new Making(State.FAILED, 0, 0, 0, Optional.of(PackFailure.STORAGE));
+    assertThat(page(0, Optional.of(failed)))
+        .contains(PackFailure.STORAGE.message(), "Begin again")
+        .doesNotContain("<progress");
+    assertThat(page(3, Optional.of(failed)))
+        .contains(PackFailure.STORAGE.message(), "Make the PDF");
     assertTrue(page(3, Optional.empty()).contains("Make the PDF, 3 pages"));
   }
 
@@ -119,5 +127,27 @@ class PackPageTest {
     assertTrue(page.contains("Make a supplement"), page);
     assertTrue(page.contains("Nothing has come."), page);
     assertFalse(page.contains("<b>"), page);
+  }
+
+  @Test
+  void leaves_the_parts_out_of_the_progress_page() {
+    Part part =
+        part(new Place(3, 1, List.of(3), Optional.empty()), true, new Passage.Words("A fall."));
+
+    assertThat(page(3, waiting(40), part))
+        .contains("The PDF is being created: 40% done.", "Read the pack online")
+        .doesNotContain("A fall.");
+  }
+
+  @Test
+  void shows_a_line_break_from_word() {
+    Part part =
+        part(new Place(3, 1, List.of(3), Optional.empty()), true, new Passage.Words("at\013home"));
+
+    assertThat(page(3, Optional.empty(), part)).contains("at\nhome");
+  }
+
+  private static Optional<Making> waiting(int percent) {
+    return Optional.of(new Making(State.WAITS, 0, 4, percent, Optional.empty()));
   }
 }

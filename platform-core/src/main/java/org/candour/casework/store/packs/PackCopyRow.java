@@ -11,6 +11,8 @@ import org.candour.tenancy.PersonId;
  *     is being made
  * @param person who asked for it
  * @param done how many of its parts are ready
+ * @param percent the share of the work that is done; 0 until it starts
+ * @param failure why it failed; empty otherwise, or if an earlier release recorded the failure
  * @param file where it is kept; empty until it is made
  */
 public record PackCopyRow(
@@ -21,6 +23,8 @@ public record PackCopyRow(
     State state,
     int done,
     int parts,
+    int percent,
+    Optional<PackFailure> failure,
     Optional<String> file) {
 
   /** How far it is. */
@@ -34,6 +38,28 @@ public record PackCopyRow(
 
   /** One that somebody asks for. */
   public static PackCopyRow asked(String pack, String readers, PersonId person, Instant now) {
-    return new PackCopyRow(pack, readers, person, now, State.WAITS, 0, 0, Optional.empty());
+    return new PackCopyRow(
+        pack, readers, person, now, State.WAITS, 0, 0, 0, Optional.empty(), Optional.empty());
+  }
+
+  /** This request, failed. */
+  public PackCopyRow failed(PackFailure why) {
+    return new PackCopyRow(
+        pack, readers, person, asked, State.FAILED, 0, 0, 0, Optional.of(why), Optional.empty());
+  }
+
+  /** This request, completed with a file for these readers. */
+  public PackCopyRow made(String forReaders, int partCount, String fileId) {
+    return new PackCopyRow(
+        pack,
+        forReaders,
+        person,
+        asked,
+        State.MADE,
+        partCount,
+        partCount,
+        100,
+        Optional.empty(),
+        Optional.of(fileId));
   }
 }

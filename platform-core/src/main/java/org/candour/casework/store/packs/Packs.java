@@ -29,7 +29,7 @@ public interface Packs {
   List<PackRow> waiting(PartnershipId p, int most);
 
   /** How far it has come. */
-  void further(PartnershipId p, PackCopyRow copy, int done, int parts);
+  void further(PartnershipId p, PackCopyRow copy, int done, int parts, int percent);
 
   /**
    * It is made, or failed. False when something was erased since it was asked for, so that it must
