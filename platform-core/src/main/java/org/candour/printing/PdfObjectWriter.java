@@ -44,8 +44,8 @@ final class PdfObjectWriter {
 
   private int nextNumber = 1;
 
-  private final Map<COSBase, Reference> deferred = new IdentityHashMap<>();
-  private final Map<COSBase, Reference> numbered = new IdentityHashMap<>();
+  private final IdentityHashMap<COSBase, Reference> deferred = new IdentityHashMap<>();
+  private final IdentityHashMap<COSBase, Reference> numbered = new IdentityHashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>();
 
   private final ByteArrayOutputStream batch = new ByteArrayOutputStream();

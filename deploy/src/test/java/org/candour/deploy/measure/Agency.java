@@ -23,15 +23,16 @@ import org.candour.spreadsheet.Spreadsheet;
  */
 record Agency(AtPages pages, String answer) {
   private static final String CASES = "/partnerships/" + SmallHeap.PARTNERSHIP + "/cases";
-  private static final String REFERRAL =
+  static final String REFERRAL =
       "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'abuse':"
           + " 'known', 'seriously-harmed': true}, 'answers': {'reason': 'An injury.'}}";
-  private static final List<String> UNTIL_ASKED =
+  static final List<String> UNTIL_BEGUN =
       List.of(
           "{'do': 'do-step', 'review': 'review-1', 'step': 'threshold-agreement', 'answer':"
               + " 'strategy-meeting'}",
-          "{'do': 'do-step', 'review': 'review-1', 'step': 'begin'}",
-          "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['tvp']}");
+          "{'do': 'do-step', 'review': 'review-1', 'step': 'begin'}");
+  private static final String NAME_POLICE =
+      "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['tvp']}";
 
   /** The police, once the business unit has begun a review and asked them. */
   static Agency asked(FrontDoor door) throws IOException, InterruptedException {
@@ -41,7 +42,8 @@ record Agency(AtPages pages, String answer) {
             Optional.of(door.token(SmallHeap.MANAGER)),
             new Schemas("components: {}"));
     String reference = unit.post(CASES, REFERRAL).must(201).body().path("reference").asText();
-    UNTIL_ASKED.forEach(entry -> unit.post(CASES + "/" + reference + "/entries", entry).must(200));
+    UNTIL_BEGUN.forEach(entry -> unit.post(CASES + "/" + reference + "/entries", entry).must(200));
+    unit.post(CASES + "/" + reference + "/entries", NAME_POLICE).must(200);
     AtPages pages = AtPages.of(door, new FrontDoor.Person(SmallHeap.PARTNERSHIP, "tom-ferris"));
     String aCase = "/p/" + SmallHeap.PARTNERSHIP + "/cases/" + reference;
     return new Agency(pages, aCase + "/reviews/review-1/steps/agency-information/return/tvp");

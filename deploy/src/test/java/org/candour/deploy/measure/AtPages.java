@@ -44,6 +44,10 @@ record AtPages(HttpClient http, URI service, String cookies, String formToken) {
     return expect(http.send(request(path).build(), BodyHandlers.ofString()), 200).body();
   }
 
+  int status(String path) throws IOException, InterruptedException {
+    return http.send(request(path).build(), BodyHandlers.discarding()).statusCode();
+  }
+
   InputStream file(String path) throws IOException, InterruptedException {
     return expect(http.send(request(path).build(), BodyHandlers.ofInputStream()), 200).body();
   }

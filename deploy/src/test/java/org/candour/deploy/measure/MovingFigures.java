@@ -23,6 +23,7 @@ import org.candour.casework.request.Policies;
 import org.candour.casework.store.StoredFramework;
 import org.candour.config.Catalogue;
 import org.candour.config.published.PublishedPolicies;
+import org.candour.persistence.OpenStore;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class MovingFigures {
   private static final int TRIED = 5_000;
-  private static final int NEXT = 99;
+  static final int NEXT = 99;
   private static final PublishedPolicies TEXTS = new PublishedPolicies();
   private static final InstantSource CLOCK = InstantSource.system();
 
@@ -50,7 +51,7 @@ class MovingFigures {
         CaseRows.seed(connection, ground.cases(), StoreGround.LARGE, TRIED);
       }
       for (String partnership : List.of(StoreGround.SMALL, StoreGround.LARGE)) {
-        publish(ground, partnership);
+        publish(ground.store(), partnership);
       }
       Policies policies = new Policies(TEXTS);
       Casework casework = new Casework(ground.store(), policies, CLOCK);
@@ -66,7 +67,7 @@ class MovingFigures {
     }
   }
 
-  private static void publish(StoreGround ground, String partnership) {
+  static void publish(OpenStore store, String partnership) {
     PartnershipId model = new PartnershipId("mk-together");
     LocalDate today = LocalDate.now(ZoneId.of("Europe/London"));
     String text =
@@ -79,13 +80,11 @@ class MovingFigures {
     StoredFramework next =
         new StoredFramework(
             NEXT, today, published, published.sha256(), Instant.parse("2026-01-01T09:00:00Z"));
-    ground
-        .store()
-        .inTransaction(
-            tx -> {
-              tx.partnerships().publish(new PartnershipId(partnership), next);
-              return partnership;
-            });
+    store.inTransaction(
+        tx -> {
+          tx.partnerships().publish(new PartnershipId(partnership), next);
+          return partnership;
+        });
   }
 
   private static double finished(BehindThePages behind, String partnership) {

@@ -1,20 +1,15 @@
 package org.candour.deploy.measure;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Supplier;
-import org.candour.deploy.launch.DatabaseClient;
-import org.candour.persistence.row.Address;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -35,7 +30,7 @@ class PageFigures {
   private static final int STRIDE = 7919;
 
   /** The copies have the hashes of other journals, so no head is signed over them. */
-  private static final Map<String, String> NO_SIGNING = Map.of("CANDOUR_HEADS_SECONDS", "3600");
+  static final Map<String, String> NO_SIGNING = Map.of("CANDOUR_HEADS_SECONDS", "3600");
 
   private int asked;
 
@@ -45,7 +40,7 @@ class PageFigures {
   @Test
   void with_a_thousand_cases_and_with_twenty_thousand() throws Exception {
     try (SmallHeap running = SmallHeap.start(NO_SIGNING);
-        Connection database = connect(new DatabaseClient(running.service().home()))) {
+        Connection database = running.connect()) {
       AtPages manager = running.manager();
       List<CaseRows> invented = invented(database);
       CaseRows.seed(database, invented, SmallHeap.PARTNERSHIP, StoreGround.FEW);
@@ -81,24 +76,7 @@ class PageFigures {
     return Rate.median(millis);
   }
 
-  /** With an account that its administrator makes: the service tells nobody its own. */
-  private static Connection connect(DatabaseClient administrator) throws SQLException {
-    String password = UUID.randomUUID().toString();
-    assertEquals(
-        "",
-        administrator.says(
-            "grant select, insert on candour.* to 'measure'@'127.0.0.1' identified by '"
-                + password
-                + "'"));
-    String url = "jdbc:mysql://127.0.0.1:" + administrator.says("select @@port") + "/candour";
-    Connection connection =
-        DriverManager.getConnection(
-            Address.complete(url + "?sslMode=DISABLED"), "measure", password);
-    connection.setAutoCommit(false);
-    return connection;
-  }
-
-  private static List<CaseRows> invented(Connection database) throws SQLException {
+  static List<CaseRows> invented(Connection database) throws SQLException {
     Copied open = Copied.of(database, "review_case", "status = 'open'", SmallHeap.PARTNERSHIP);
     List<CaseRows> cases = new ArrayList<>();
     for (List<Object> row : open.rows()) {

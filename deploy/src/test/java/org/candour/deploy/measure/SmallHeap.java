@@ -1,26 +1,44 @@
 package org.candour.deploy.measure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.FrontDoor;
 import org.candour.deploy.launch.RunningService;
+import org.candour.persistence.OpenStore;
+import org.candour.persistence.Stores;
+import org.candour.persistence.row.Address;
 
 /** The service on a fresh home, with a heap of 512 MB, and else as Java runs it unless told. */
-record SmallHeap(RunningService service, FrontDoor door) implements AutoCloseable {
+record SmallHeap(RunningService service, FrontDoor door, Path gcLog) implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
   static final FrontDoor.Person MANAGER = new FrontDoor.Person(PARTNERSHIP, "grace-adeyemi");
 
+  private static final String ACCOUNT = "measure";
+  private static final String PASSWORD = UUID.randomUUID().toString();
+
   static SmallHeap start(Map<String, String> environment) throws IOException, InterruptedException {
     Path home = Path.of("target/it", "measure-home-" + UUID.randomUUID());
+    Path gcLog = Files.createDirectories(home.getParent()).resolve(home.getFileName() + "-gc.log");
     RunningService service =
-        RunningService.start(home, RunningService.freePort(), environment, List.of("-Xmx512m"));
+        RunningService.start(
+            home,
+            RunningService.freePort(),
+            environment,
+            List.of("-Xmx512m", "-Xlog:gc:file=" + gcLog));
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-      return new SmallHeap(service, FrontDoor.of(http, service.address()));
+      return new SmallHeap(service, FrontDoor.of(http, service.address()), gcLog);
     } catch (IOException | InterruptedException | RuntimeException e) {
       service.close();
       throw e;
@@ -40,6 +58,29 @@ record SmallHeap(RunningService service, FrontDoor door) implements AutoCloseabl
   /** How long the processors have worked for the service so far, in seconds. */
   double processorTime() {
     return service.process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+  }
+
+  /** A connection to the service's database, for seeding it. */
+  Connection connect() throws SQLException {
+    Connection connection =
+        DriverManager.getConnection(Address.complete(grantAccess()), ACCOUNT, PASSWORD);
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  OpenStore openStore() {
+    return Stores.open(grantAccess(), ACCOUNT, PASSWORD, 1);
+  }
+
+  /** Creates an account, because the service keeps its own secret, and returns the JDBC URL. */
+  private String grantAccess() {
+    DatabaseClient administrator = new DatabaseClient(service.home());
+    String grant =
+        "grant select, insert, update on candour.* to '%s'@'127.0.0.1' identified by '%s'";
+    assertThat(administrator.says(grant.formatted(ACCOUNT, PASSWORD))).isEmpty();
+    return "jdbc:mysql://127.0.0.1:"
+        + administrator.says("select @@port")
+        + "/candour?sslMode=DISABLED";
   }
 
   @Override
