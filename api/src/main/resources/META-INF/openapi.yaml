@@ -43,6 +43,8 @@ tags:
     description: The people of a partnership, what they hold, and the partnership's own journal.
   - name: retention
     description: What is past the time for which the policy keeps it, holds, and erasing a whole record.
+  - name: subject-access
+    description: Finding what is held about a person, and downloading it as a bundle.
   - name: callbacks
     description: Programs that are told when a case changes.
   - name: policy
@@ -1108,8 +1110,9 @@ paths:
       tags: [cases]
       summary: Find cases by reference, name or word
       description: >
-        Only cases that open for the caller are looked through. What is looked for may be a name, so
-        it is sent and stands in no address. Nothing is stored.
+        Searches what the caller may see of cases, returns, minutes and file names, and their own notes.
+        It is a POST to keep names out of URLs. The access log of each case found records the search,
+        but not its text.
       requestBody:
         required: true
         content:
@@ -1118,10 +1121,126 @@ paths:
             example: { text: "Zoe O'Brien" }
       responses:
         "200":
-          description: At most 25 cases, the newest first; those found by a name before those found by a word.
+          description: One page of up to 25 cases and 25 meetings, the newest first. Cases found by name come before those found by text.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/FoundCases" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/subject-access/search:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: searchForPerson
+      tags: [subject-access]
+      summary: Search for a person
+      description: >
+        Searches cases, returns, minutes, file names, the caller's own notes and the partnership's people.
+        For the business unit only. Recorded in the access log, without the names.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PersonSearch" }
+            example: { names: ["Zoe O'Brien", "Zoe Reed"], born: "1988-05-14" }
+      responses:
+        "200":
+          description: One page of up to 25 records. Cases about the person come first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PersonSearchResults" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/subject-access/preview:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: previewBundle
+      tags: [subject-access]
+      summary: List the files and names in a selection
+      description: >
+        Use it to choose files to leave out and names to redact.
+        For the business unit only. Recorded in the access log, without the names.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/BundleSelection" }
+            example: { names: ["Zoe O'Brien"], records: [{ id: "case:NS-2026-0007", include: whole }] }
+      responses:
+        "200":
+          description: The files, and the names that the service knows.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BundlePreview" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/subject-access/bundle:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: getBundle
+      tags: [subject-access]
+      summary: Download the full bundle
+      description: >
+        An index, a Word document for each record, and the attachments. Nothing is redacted.
+        For the business unit only. Recorded in the access log, without the names.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/BundleSelection" }
+            example: { names: ["Zoe O'Brien"], records: [{ id: "case:NS-2026-0007", include: whole }] }
+      responses:
+        "200":
+          description: A zip file.
+          content:
+            application/zip:
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/subject-access/redacted-bundle:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: getRedactedBundle
+      tags: [subject-access]
+      summary: Download the redacted copy
+      description: >
+        The same documents without the chosen names. Attachments are left out and listed in the index.
+        For the business unit only. Recorded in the access log, without the names.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/RedactedBundleSelection" }
+            example: { names: ["Zoe O'Brien"], records: [{ id: "case:NS-2026-0007", include: whole }], redact: ["Sam Reed"] }
+      responses:
+        "200":
+          description: A zip file.
+          content:
+            application/zip:
+              schema: { type: string, format: binary }
         "400": { $ref: "#/components/responses/BadInput" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -1138,7 +1257,7 @@ paths:
       summary: Whether the same person seems to have been referred before
       description: >
         Send the facts of a referral before you make it. It finds cases about somebody of that name and no other day of
-        birth, among those that open for the caller. Nothing is stored. Takes at most 256 kB.
+        birth, among those that open for the caller. The access log of each case found records a search. Takes at most 256 kB.
       requestBody:
         required: true
         content:
@@ -5164,6 +5283,7 @@ components:
       additionalProperties: false
       properties:
         text: { type: string, description: "A reference as people write it, a name, or words of what was written, with accents or not." }
+        page: { type: integer, minimum: 1, default: 1 }
     ToRefer:
       type: object
       additionalProperties: false
@@ -5175,6 +5295,29 @@ components:
       additionalProperties: false
       properties:
         cases: { type: array, items: { $ref: "#/components/schemas/FoundCase" } }
+        meetings: { type: array, description: Meetings whose general notes or file names match., items: { $ref: "#/components/schemas/FoundMeeting" } }
+        paging: { $ref: "#/components/schemas/SearchPaging" }
+        notSearched: { type: array, description: "What the search leaves out, in words. Empty for a look-up by reference.", items: { type: string } }
+    FoundMeeting:
+      type: object
+      required: [body, meeting, title, inMinutes]
+      additionalProperties: false
+      properties:
+        body: { type: string }
+        meeting: { type: string }
+        title: { type: string }
+        inMinutes: { type: boolean, description: Whether its minutes match. Otherwise the name of one of its files does. }
+    SearchPaging:
+      type: object
+      description: Absent when all results are returned at once.
+      required: [page, pages, totalCases, totalMeetings, more]
+      additionalProperties: false
+      properties:
+        page: { type: integer }
+        pages: { type: integer }
+        totalCases: { type: integer, format: int64 }
+        totalMeetings: { type: integer, format: int64 }
+        more: { type: boolean, description: "Whether more cases match than were counted. At least 1,000 are counted." }
     FoundCase:
       type: object
       required: [reference, received]
@@ -5185,6 +5328,90 @@ components:
         initials: { type: string, description: Of whom the case is about. }
         place: { type: integer, format: int64, description: The entry in which the words stand; absent where it was found by reference or name. }
         entry: { type: string, description: What that entry says. }
+        foundIn: { type: string, enum: [name, entry, minutes, note], description: Where the text was found. }
+    PersonSearch:
+      type: object
+      required: [names]
+      additionalProperties: false
+      properties:
+        names: { type: array, minItems: 1, maxItems: 20, description: "The person's names and other spellings. A text matches if it has all the words of one.", items: { type: string, maxLength: 200 } }
+        born: { $ref: "#/components/schemas/GivenDay" }
+        page: { type: integer, minimum: 1, default: 1 }
+    PersonSearchResults:
+      type: object
+      required: [results, page, pages, total, notSearched, noteAuthors, agenciesWithDrafts]
+      additionalProperties: false
+      properties:
+        results: { type: array, items: { $ref: "#/components/schemas/PersonSearchResult" } }
+        page: { type: integer }
+        pages: { type: integer }
+        total: { type: integer, format: int64 }
+        notSearched: { type: array, description: "What the search leaves out, in words.", items: { type: string } }
+        noteAuthors: { type: array, description: "The other people who keep private notes, whatever those say.", items: { type: string } }
+        agenciesWithDrafts: { type: array, description: "The agencies that have draft returns, whatever those say.", items: { type: string } }
+    PersonSearchResult:
+      type: object
+      required: [id, title, aboutPerson, matches, excerpts]
+      additionalProperties: false
+      properties:
+        id: { type: string, description: "`case:{reference}`, `meeting:{body}/{meeting}` or `person:{person}`." }
+        title: { type: string }
+        about: { type: string, description: The name and date of birth of its subject. }
+        aboutPerson: { type: boolean, description: Whether its subject seems to be the person searched for. }
+        matches: { type: integer, description: How many passages match. 0 if only the name of its subject is similar. }
+        excerpts: { type: array, description: The first 10 of those passages., items: { $ref: "#/components/schemas/SearchExcerpt" } }
+    SearchExcerpt:
+      type: object
+      required: [section, text]
+      additionalProperties: false
+      properties:
+        section: { type: string }
+        text: { type: string, description: Empty if only the title of the section matches. }
+    ChosenRecord:
+      type: object
+      required: [id, include]
+      additionalProperties: false
+      properties:
+        id: { type: string, maxLength: 200, description: The id of a search result. }
+        include: { type: string, enum: [whole, extracts], description: Extracts are the passages and files that name the person. A meeting can only be included as extracts. }
+    BundleSelection:
+      type: object
+      required: [names, records]
+      additionalProperties: false
+      properties:
+        names: { type: array, minItems: 1, maxItems: 20, description: "The person's names and other spellings. A text matches if it has all the words of one.", items: { type: string, maxLength: 200 } }
+        born: { $ref: "#/components/schemas/GivenDay" }
+        records: { type: array, minItems: 1, maxItems: 500, items: { $ref: "#/components/schemas/ChosenRecord" } }
+        omitFiles: { type: array, maxItems: 100, description: The ids of files to leave out., items: { type: string, maxLength: 200 } }
+    RedactedBundleSelection:
+      type: object
+      required: [names, records, redact]
+      additionalProperties: false
+      properties:
+        names: { type: array, minItems: 1, maxItems: 20, description: "The person's names and other spellings. A text matches if it has all the words of one.", items: { type: string, maxLength: 200 } }
+        born: { $ref: "#/components/schemas/GivenDay" }
+        records: { type: array, minItems: 1, maxItems: 500, items: { $ref: "#/components/schemas/ChosenRecord" } }
+        omitFiles: { type: array, maxItems: 100, description: The ids of files to leave out., items: { type: string, maxLength: 200 } }
+        redact: { type: array, minItems: 1, maxItems: 100, description: The names to remove., items: { type: string, maxLength: 200 } }
+    BundlePreview:
+      type: object
+      required: [files, names, professionals, omissions]
+      additionalProperties: false
+      properties:
+        files: { type: array, items: { $ref: "#/components/schemas/BundleFile" } }
+        names: { type: array, description: "Names to consider redacting, from the name fields of the chosen records.", items: { type: string } }
+        professionals: { type: array, description: "The partnership's people who are named in the chosen text.", items: { type: string } }
+        omissions: { type: array, description: "What belongs to the chosen records but must be checked by hand.", items: { type: string } }
+    BundleFile:
+      type: object
+      required: [id, name, size, belongsTo, available]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        name: { type: string }
+        size: { type: string, description: In words. }
+        belongsTo: { type: string, description: The title of its record. }
+        available: { type: boolean, description: False while it has not passed the virus check. }
     CaseRow:
       type: object
       required: [reference, title, reviewType, status, received]
@@ -6566,7 +6793,7 @@ components:
         at: { type: string, format: date-time }
         name: { type: string, description: "Of whoever it was, or that they hold nothing here." }
         capacity: { type: string, description: "What they held at that time, in words." }
-        what: { type: string, enum: [case, timeline, history, paper, file, entry, journal, meeting, export, proof, comparison, readings, access, people, sample, actions] }
+        what: { type: string, enum: [case, timeline, history, paper, file, entry, journal, meeting, export, proof, comparison, readings, access, people, sample, search, subject-access, actions] }
         part: { type: string, description: "Which part of it: what the framework calls the paper, or the entry that attached the file. Left out for the whole." }
         refused: { type: boolean, description: Whether it was not shown to them. }
     AgencyReturn:

@@ -71,6 +71,7 @@ import org.candour.api.sandbox.SandboxResource;
 import org.candour.api.scrutiny.ComparisonResource;
 import org.candour.api.scrutiny.ReviewsResource;
 import org.candour.api.scrutiny.SamplesResource;
+import org.candour.api.subjectaccess.SubjectAccessResource;
 import org.candour.edge.AskedFor;
 import org.eclipse.microprofile.auth.LoginConfig;
 
@@ -102,6 +103,7 @@ public class ApiApplication extends Application {
         ReferralFormsResource.class,
         NoticesResource.class,
         FindResource.class,
+        SubjectAccessResource.class,
         ReferredBeforeResource.class,
         AgencyMailsResource.class,
         JournalResource.class,

@@ -26,6 +26,7 @@ import org.candour.api.cases.CaseForms;
 import org.candour.api.cases.CaseParts;
 import org.candour.api.cases.CaseRows;
 import org.candour.api.cases.FactBody;
+import org.candour.api.cases.FoundCases;
 import org.candour.api.cases.JournalResource;
 import org.candour.api.cases.OfferBody;
 import org.candour.api.cases.PaperBody;
@@ -80,6 +81,8 @@ import org.candour.api.returns.ReturnForms;
 import org.candour.api.scrutiny.ReviewsBody;
 import org.candour.api.scrutiny.SampleBody;
 import org.candour.api.scrutiny.ScrutinyBody;
+import org.candour.api.subjectaccess.PersonSearchResponse;
+import org.candour.api.subjectaccess.SubjectAccessResource;
 import org.candour.api.view.ChainCheck;
 import org.candour.api.view.DueBody;
 import org.candour.api.view.EntryBody;
@@ -94,8 +97,11 @@ import org.candour.casework.files.FileView;
 import org.candour.casework.meetings.AttendedRow;
 import org.candour.casework.minutes.MinutesView;
 import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.search.SearchResults;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.policy.ChangedSentence;
+import org.candour.casework.subjectaccess.BundlePreview;
+import org.candour.casework.subjectaccess.SubjectAccessResults;
 import org.candour.criteria.Answer;
 import org.candour.engine.closure.Closure;
 import org.candour.engine.closure.MovedDate;
@@ -176,6 +182,15 @@ class SchemaTest {
           Map.entry("MeetingRow", MeetingRowBody.class),
           Map.entry("Cases", CaseRows.class),
           Map.entry("CaseRow", CaseRows.Row.class),
+          Map.entry("FoundCases", FoundCases.class),
+          Map.entry("FoundCase", FoundCases.Row.class),
+          Map.entry("FoundMeeting", SearchResults.MeetingMatch.class),
+          Map.entry("SearchPaging", FoundCases.Paging.class),
+          Map.entry("PersonSearchResults", PersonSearchResponse.class),
+          Map.entry("PersonSearchResult", PersonSearchResponse.Result.class),
+          Map.entry("SearchExcerpt", SubjectAccessResults.Excerpt.class),
+          Map.entry("BundlePreview", SubjectAccessResource.PreviewResponse.class),
+          Map.entry("BundleFile", BundlePreview.FileLine.class),
           Map.entry("CaseFile", CaseBody.class),
           Map.entry("CaseParts", CaseParts.class),
           Map.entry("ReviewParts", CaseParts.OfReview.class),

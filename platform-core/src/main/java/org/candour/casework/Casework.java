@@ -32,6 +32,7 @@ import org.candour.casework.retention.RetentionService;
 import org.candour.casework.returns.ReturnService;
 import org.candour.casework.scrutiny.ScrutinyService;
 import org.candour.casework.store.Store;
+import org.candour.casework.subjectaccess.SubjectAccessService;
 
 /**
  * All that is done and read, by the parts of the work. Each call says under which partnership; what
@@ -127,6 +128,11 @@ public class Casework {
   /** What people note for themselves. */
   public NoteService notes() {
     return new NoteService(queries);
+  }
+
+  /** Subject access requests. */
+  public SubjectAccessService subjectAccess() {
+    return new SubjectAccessService(queries);
   }
 
   /** Letters from a case. */

@@ -3,181 +3,281 @@ package org.candour.casework;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.cases.CaseViews;
+import org.candour.casework.command.Who;
+import org.candour.casework.files.FileView;
+import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.request.Lists;
+import org.candour.casework.request.QueryRunner;
 import org.candour.casework.request.Request;
+import org.candour.casework.search.Batches;
+import org.candour.casework.search.MeetingContent;
+import org.candour.casework.search.NotSearched;
+import org.candour.casework.search.SearchCandidates;
+import org.candour.casework.search.SearchResults;
+import org.candour.casework.search.SearchResults.MeetingMatch;
+import org.candour.casework.search.SearchableText;
 import org.candour.casework.store.CaseRow;
+import org.candour.casework.store.MeetingRow;
+import org.candour.casework.store.PageOfCases;
+import org.candour.casework.store.ReadKind;
 import org.candour.criteria.PlainWords;
-import org.candour.criteria.Value;
 import org.candour.criteria.WhoItIsAbout;
 import org.candour.journal.Entry;
 
 /**
- * Finds cases by a name or by what was written in them. Only cases that open for whoever asks are
- * looked through at all, so that neither the answer nor its time tells of others; and each is
- * looked at as they see it before it is called found.
+ * Finds cases by name, date of birth or text, and meetings by their minutes and file names.
  *
- * @param open the cases that open, the newest first
+ * <p>A case counts only if it matches in the user's own view of it, so neither results nor totals
+ * reveal anything hidden. Views are built in batches, one transaction each, which bounds memory.
+ * The same transaction writes each match to the case's access log.
  */
-record FindCases(Request request, List<CaseRow> open) {
-  /** As many as one page of a list shows. */
-  private static final int MOST = 25;
+record FindCases(QueryRunner queries, Who who) {
+  /** How many views are built in one transaction. */
+  private static final int VIEW_BATCH = 50;
 
-  /** How many cases are looked at one by one. */
-  private static final int LOOKED_AT = 60;
-
-  /** How many cases are looked through by one statement. */
-  private static final int TOGETHER = 1_000;
+  /** How many cases one SQL statement filters. */
+  private static final int FILTER_BATCH = 1_000;
 
   private static final int SHORTEST = 2;
-
-  private static final Set<String> BESIDES = Set.of("case", "the", "no", "number", "re");
-
+  private static final Set<String> FILLER_WORDS = Set.of("case", "the", "no", "number", "re");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}");
 
-  /** A case that was found, and what of it. */
-  record Found(CaseRow row, Lists.Found what) {}
+  private record Match(CaseRow row, Lists.Found found) {}
 
-  /** A day may be that of a birth. Where nobody was born then, it was perhaps written somewhere. */
-  List<Found> find(String typed) {
-    List<Found> born =
-        Born.in(typed).map(day -> born(day, asked(Born.without(typed)))).orElse(List.of());
-    return born.isEmpty() ? byWords(typed) : born;
-  }
-
-  private List<Found> born(String day, List<String> wanted) {
-    Predicate<WhoItIsAbout> isBorn = who -> who.born().equals(Optional.of(day));
-    List<Found> found = named(isBorn.and(who -> who.isCalled(wanted)));
-    return found.isEmpty() ? named(isBorn.and(who -> who.isCalledLike(wanted))) : found;
-  }
-
-  private List<Found> byWords(String typed) {
-    List<String> asked = asked(typed);
-    // somebody may be called Case, No or Re
-    List<String> wanted = asked.isEmpty() ? PlainWords.wanted(typed) : asked;
-    List<Found> numbered =
-        wanted.size() == 1 && NUMBER.matcher(wanted.get(0)).matches()
-            ? numbered(Integer.parseInt(wanted.get(0)))
-            : List.of();
-    if (!numbered.isEmpty()) {
-      return numbered;
+  private record Matches(List<Match> cases, List<MeetingMatch> meetings) {
+    static Matches ofCases(List<Match> cases) {
+      return new Matches(cases, List.of());
     }
-    if (wanted.stream().noneMatch(word -> word.length() >= SHORTEST)) {
+  }
+
+  /** Matches in meetings: by case id for a case's item, otherwise by meeting. */
+  private record MeetingMatches(Map<String, Lists.Found> byCase, List<MeetingMatch> general) {}
+
+  /** One page of results. Counting stops at {@link Lists#COUNTED}, or just past the page. */
+  SearchResults search(String typed, int page) {
+    long limit = Math.max(Lists.COUNTED, (page + 1L) * PageOfCases.SIZE);
+    Matches matches = find(accessibleCases(), typed, limit + 1);
+    Lists.Page<Match> cases = Lists.Page.of(matches.cases(), page, PageOfCases.SIZE);
+    return new SearchResults(
+        new Lists.Page<>(
+            read(request -> rows(request, cases.rows())),
+            page,
+            PageOfCases.SIZE,
+            Math.min(cases.total(), limit),
+            cases.total() > limit),
+        Lists.Page.of(matches.meetings(), page, PageOfCases.SIZE),
+        NotSearched.BY_CASE_SEARCH);
+  }
+
+  /** All cases about a person who seems to be this one. */
+  List<Lists.CaseRow> about(WhoItIsAbout person) {
+    if (person.names().isEmpty()) {
       return List.of();
     }
-    List<Found> found = new ArrayList<>(named(who -> who.isCalled(wanted)));
-    if (found.size() < MOST) {
-      Set<String> there = found.stream().map(one -> one.row().id()).collect(Collectors.toSet());
-      List<CaseRow> others = open.stream().filter(row -> !there.contains(row.id())).toList();
-      found.addAll(looked(saying(others, typed), view -> byWords(view, wanted)));
-    }
-    return found.isEmpty()
-        ? named(who -> who.isCalledLike(wanted))
-        : found.stream().limit(MOST).toList();
+    List<Match> matches =
+        bySubject(accessibleCases(), subject -> subject.isPerhaps(person), Long.MAX_VALUE);
+    return read(request -> rows(request, matches));
   }
 
-  private static List<String> asked(String typed) {
-    return PlainWords.wanted(typed).stream().filter(FindCases::isAsked).toList();
+  private List<CaseRow> accessibleCases() {
+    return read(request -> new SearchCandidates(request).accessibleCases());
   }
 
-  /** What people say besides: "the Hawthorn case", "case 12". */
-  private static boolean isAsked(String word) {
-    return !BESIDES.contains(word);
-  }
-
-  /** By the number at the end of a reference, of whichever year. */
-  private List<Found> numbered(int number) {
-    String end = String.format(Locale.ROOT, "-%04d", number);
-    return open.stream()
-        .filter(row -> row.reference().endsWith(end))
-        .limit(MOST)
-        .map(row -> new Found(row, Lists.Found.byName()))
+  private static List<Lists.CaseRow> rows(Request request, List<Match> matches) {
+    WorkLists lists = new WorkLists(request);
+    return matches.stream()
+        .map(match -> lists.row(match.row(), Optional.of(match.found())))
         .toList();
   }
 
-  private List<Found> named(Predicate<WhoItIsAbout> isMeant) {
-    return looked(
-        open.stream().filter(row -> isMeant.test(row.about())).toList(),
+  /** A date is tried as a date of birth first, then as text. */
+  private Matches find(List<CaseRow> cases, String typed, long limit) {
+    List<Match> born =
+        Born.in(typed)
+            .map(day -> byBirth(cases, day, significantWords(Born.without(typed)), limit))
+            .orElse(List.of());
+    return born.isEmpty() ? byWords(cases, typed, limit) : Matches.ofCases(born);
+  }
+
+  private List<Match> byBirth(List<CaseRow> cases, String day, List<String> words, long limit) {
+    Predicate<WhoItIsAbout> isBorn = subject -> subject.born().equals(Optional.of(day));
+    List<Match> exact = bySubject(cases, isBorn.and(subject -> subject.isCalled(words)), limit);
+    return exact.isEmpty()
+        ? bySubject(cases, isBorn.and(subject -> subject.isCalledLike(words)), limit)
+        : exact;
+  }
+
+  private Matches byWords(List<CaseRow> cases, String typed, long limit) {
+    List<String> significant = significantWords(typed);
+    // A person may be called Case, No or Re.
+    List<String> words = significant.isEmpty() ? PlainWords.wanted(typed) : significant;
+    List<Match> numbered = byNumber(cases, words);
+    if (!numbered.isEmpty() || words.stream().noneMatch(word -> word.length() >= SHORTEST)) {
+      return Matches.ofCases(numbered);
+    }
+    List<Match> matches =
+        new ArrayList<>(bySubject(cases, subject -> subject.isCalled(words), limit));
+    Set<String> named = matches.stream().map(match -> match.row().id()).collect(Collectors.toSet());
+    List<CaseRow> others = cases.stream().filter(row -> !named.contains(row.id())).toList();
+    Predicate<String> matcher = text -> !significant.isEmpty() && contains(text, words);
+    MeetingMatches meetings = inMeetings(matcher);
+    matches.addAll(byText(others, typed, matcher, meetings.byCase(), limit - matches.size()));
+    return new Matches(
+        matches.isEmpty()
+            ? bySubject(cases, subject -> subject.isCalledLike(words), limit)
+            : matches,
+        meetings.general());
+  }
+
+  /** Full stops are ignored in "J.R." but separate the words of "notes.smith.pdf". */
+  private static boolean contains(String text, List<String> words) {
+    return PlainWords.has(text, words)
+        || (text.contains(".") && PlainWords.has(text.replace('.', ' '), words));
+  }
+
+  /** Without the filler in "the Hawthorn case" or "case 12". */
+  private static List<String> significantWords(String typed) {
+    return PlainWords.wanted(typed).stream().filter(word -> !FILLER_WORDS.contains(word)).toList();
+  }
+
+  /** By the number at the end of a reference, of any year. */
+  private static List<Match> byNumber(List<CaseRow> cases, List<String> words) {
+    if (words.size() != 1 || !NUMBER.matcher(words.get(0)).matches()) {
+      return List.of();
+    }
+    String suffix = String.format(Locale.ROOT, "-%04d", Integer.parseInt(words.get(0)));
+    return cases.stream()
+        .filter(row -> row.reference().endsWith(suffix))
+        .map(row -> new Match(row, Lists.Found.byName()))
+        .toList();
+  }
+
+  private List<Match> bySubject(List<CaseRow> cases, Predicate<WhoItIsAbout> isMeant, long limit) {
+    return confirm(
+        cases.stream().filter(row -> isMeant.test(row.about())).toList(),
         view ->
             isMeant.test(WhoItIsAbout.of(view.assessment().facts()))
                 ? Optional.of(Lists.Found.byName())
-                : Optional.empty());
+                : Optional.empty(),
+        limit);
   }
 
-  /** Cases about somebody who seems to be the same person. */
-  List<CaseRow> about(WhoItIsAbout who) {
-    return named(its -> its.isPerhaps(who)).stream().map(Found::row).toList();
+  private List<Match> byText(
+      List<CaseRow> cases,
+      String typed,
+      Predicate<String> matcher,
+      Map<String, Lists.Found> inMinutes,
+      long limit) {
+    Set<String> inNotes =
+        queries
+            .read(who, request -> new SearchCandidates(request).casesWithOwnNote(matcher))
+            .orElse(Set.of());
+    Set<String> candidates = new HashSet<>(storedTextMatches(cases, typed));
+    candidates.addAll(inNotes);
+    candidates.addAll(inMinutes.keySet());
+    return confirm(
+        cases.stream().filter(row -> candidates.contains(row.id())).toList(),
+        view ->
+            newestEntry(view, matcher)
+                .or(() -> Optional.ofNullable(inMinutes.get(view.id())))
+                .or(
+                    () ->
+                        Optional.of(Lists.Found.inOwnNote())
+                            .filter(note -> inNotes.contains(view.id()))),
+        limit);
   }
 
-  /** What somebody finds of a case as they see it. */
-  @FunctionalInterface
-  private interface Look {
-    Optional<Lists.Found> at(CaseView view);
-  }
-
-  private List<Found> looked(List<CaseRow> rows, Look look) {
-    return rows.stream()
-        .limit(LOOKED_AT)
-        .flatMap(row -> seen(row).flatMap(look::at).map(what -> new Found(row, what)).stream())
-        .limit(MOST)
-        .toList();
-  }
-
-  /** Nothing of a case is found before what is asked first has been declared. */
-  private Optional<CaseView> seen(CaseRow row) {
-    return request
-        .open(row)
-        .map(opened -> new CaseViews(request).ofCase(opened, Optional.empty()))
-        .filter(view -> view.toDeclare().isEmpty());
-  }
-
-  /** The newest entry of which an answer has all of these words. */
-  private static Optional<Lists.Found> byWords(CaseView view, List<String> wanted) {
+  private static Optional<Lists.Found> newestEntry(CaseView view, Predicate<String> matcher) {
     return view.history().stream()
-        .filter(
-            entry ->
-                entry.what().answers().values().stream()
-                    .flatMap(FindCases::texts)
-                    .anyMatch(text -> PlainWords.has(text, wanted)))
-        .max(Comparator.comparing(Entry::place))
+        .sorted(Comparator.comparing(Entry::place).reversed())
+        .filter(entry -> SearchableText.matches(entry, matcher))
+        .findFirst()
         .map(entry -> Lists.Found.in(entry.place(), view.words().title(entry)));
   }
 
-  private static Stream<String> texts(Value value) {
-    Value said = value.open();
-    if (said instanceof Value.Rows rows) {
-      return rows.rows().stream().flatMap(row -> row.values().stream()).flatMap(FindCases::texts);
-    }
-    return said instanceof Value.Text text ? Stream.of(text.text()) : Stream.empty();
-  }
-
-  /** Those in whose texts these words stand somewhere, the newest first. */
-  private List<CaseRow> saying(List<CaseRow> rows, String typed) {
+  /** The ids of the cases in which the database finds all the words in one stored value. */
+  private List<String> storedTextMatches(List<CaseRow> cases, String typed) {
     List<String> words =
         Arrays.stream(typed.split("[^\\p{L}\\p{M}\\p{N}]+"))
-            .filter(word -> word.length() >= SHORTEST && isAsked(PlainWords.of(word)))
+            .filter(
+                word -> word.length() >= SHORTEST && !FILLER_WORDS.contains(PlainWords.of(word)))
             .toList();
-    List<CaseRow> saying = new ArrayList<>();
-    for (int from = 0;
-        from < rows.size() && saying.size() < LOOKED_AT && !words.isEmpty();
-        from += TOGETHER) {
-      List<CaseRow> part = rows.subList(from, Math.min(rows.size(), from + TOGETHER));
-      Set<String> ids =
-          request
-              .tx()
-              .cases()
-              .saying(request.partnership(), part.stream().map(CaseRow::id).toList(), words);
-      part.stream().filter(row -> ids.contains(row.id())).forEach(saying::add);
+    List<String> matching = new ArrayList<>();
+    for (List<CaseRow> batch : Batches.of(cases, FILTER_BATCH)) {
+      List<String> ids = batch.stream().map(CaseRow::id).toList();
+      matching.addAll(
+          read(request -> List.copyOf(request.tx().cases().saying(who.partnership(), ids, words))));
     }
-    return saying;
+    return matching;
+  }
+
+  private MeetingMatches inMeetings(Predicate<String> matcher) {
+    MeetingMatches matches = new MeetingMatches(new HashMap<>(), new ArrayList<>());
+    for (MeetingRow row : read(request -> new SearchCandidates(request).meetings(matcher))) {
+      queries
+          .read(who, request -> MeetingContent.load(request, row))
+          .ifPresent(meeting -> collect(meeting, matcher, matches));
+    }
+    return matches;
+  }
+
+  private static void collect(
+      MeetingContent meeting, Predicate<String> matcher, MeetingMatches matches) {
+    MeetingRow row = meeting.row();
+    List<MinutesPart> parts = meeting.partsMatching(matcher);
+    Lists.Found found = Lists.Found.inMinutes(row, meeting.title());
+    parts.stream()
+        .flatMap(part -> meeting.caseOf(part).stream())
+        .forEach(caseId -> matches.byCase().putIfAbsent(caseId, found));
+    boolean inMinutes = parts.stream().anyMatch(part -> meeting.caseOf(part).isEmpty());
+    if (inMinutes || meeting.files().stream().map(FileView::name).anyMatch(matcher)) {
+      matches
+          .general()
+          .add(new MeetingMatch(row.body(), row.meeting(), meeting.title(), inMinutes));
+    }
+  }
+
+  /** The first {@code limit} candidates that match in the user's view. */
+  private List<Match> confirm(
+      List<CaseRow> candidates, Function<CaseView, Optional<Lists.Found>> finder, long limit) {
+    List<Match> matches = new ArrayList<>();
+    for (List<CaseRow> batch : Batches.of(candidates, VIEW_BATCH)) {
+      long wanted = limit - matches.size();
+      if (wanted > 0) {
+        matches.addAll(
+            read(
+                request ->
+                    batch.stream()
+                        .flatMap(row -> confirm(request, row, finder).stream())
+                        .limit(wanted)
+                        .toList()));
+      }
+    }
+    return matches;
+  }
+
+  private static Optional<Match> confirm(
+      Request request, CaseRow row, Function<CaseView, Optional<Lists.Found>> finder) {
+    Optional<Lists.Found> found = new SearchCandidates(request).view(row).flatMap(finder);
+    if (found.isPresent()) {
+      request.readings().opened(request.caller(), ReadKind.SEARCH, row.id());
+    }
+    return found.map(where -> new Match(row, where));
+  }
+
+  private <T> List<T> read(Function<Request, List<T>> query) {
+    return queries.read(who, query).orElse(List.of());
   }
 }

@@ -2,11 +2,13 @@ package org.candour.casework;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.body.appointment.Appointment;
 import org.candour.casework.command.Who;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.QueryRunner;
+import org.candour.casework.search.SearchResults;
 import org.candour.criteria.Facts;
 import org.candour.criteria.WhoItIsAbout;
 import org.candour.spreadsheet.ListFile;
@@ -62,19 +64,21 @@ public record ListService(QueryRunner queries) {
 
   /** Cases open to whoever asks, about somebody who seems to be the one whom these facts name. */
   public List<Lists.CaseRow> referredBefore(Who who, Facts facts) {
-    return queries
-        .read(who, request -> new WorkLists(request).about(WhoItIsAbout.of(facts)))
-        .orElse(List.of());
+    return new FindCases(queries, who).about(WhoItIsAbout.of(facts));
   }
 
-  /**
-   * The same; where there is none, the newest cases about somebody of that name, then those in
-   * which it was written.
-   */
-  public Lists.Page<Lists.CaseRow> find(Who who, String text, int page) {
+  /** Looks cases up by reference or, failing that, searches names and text. */
+  public SearchResults search(Who who, String text, int page) {
     return queries
-        .read(who, request -> new WorkLists(request).find(text, page))
-        .orElseGet(WorkLists::noCases);
+        .read(who, request -> new WorkLists(request).lookUp(text, page))
+        .orElseGet(() -> Optional.of(WorkLists.noCases()))
+        .map(SearchResults::listing)
+        .orElseGet(() -> new FindCases(queries, who).search(text, page));
+  }
+
+  /** The cases that {@link #search} finds. */
+  public Lists.Page<Lists.CaseRow> find(Who who, String text, int page) {
+    return search(who, text, page).cases();
   }
 
   /** The cases, newest first, whose reference begins with the text. */

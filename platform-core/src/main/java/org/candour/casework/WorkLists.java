@@ -13,6 +13,7 @@ import org.candour.casework.journal.JournalWriter;
 import org.candour.casework.policy.Approvers;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.Request;
+import org.candour.casework.search.SearchCandidates;
 import org.candour.casework.store.CaseFilter;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.DueFilter;
@@ -22,8 +23,6 @@ import org.candour.casework.store.PageOfCases;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.Store.ChangedCases;
 import org.candour.criteria.Facts;
-import org.candour.criteria.WhoItIsAbout;
-import org.candour.engine.Engine;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
@@ -151,13 +150,7 @@ record WorkLists(Request request) {
 
   /** Whose lists these are. */
   OpenTo to() {
-    OpenTo to =
-        OpenTo.of(
-            Engine.standing(
-                request.data().history(),
-                request.data().appointments(),
-                request.person(),
-                request.now()));
+    OpenTo to = new SearchCandidates(request).scope();
     return to.everyCase() ? to : to.owing(mine());
   }
 
@@ -266,30 +259,13 @@ record WorkLists(Request request) {
         changed.more());
   }
 
-  /**
-   * Those whose reference begins with the text; where there is none, those about somebody of that
-   * name, then those in which it was written.
-   */
-  Lists.Page<Lists.CaseRow> find(String text, int page) {
-    Lists.Page<Lists.CaseRow> byReference = cases(text, page);
-    if (byReference.total() > 0 || text.isBlank() || request.data().isReference(text)) {
-      return byReference;
-    }
-    List<Lists.CaseRow> found =
-        new FindCases(request, request.tx().cases().openTo(p(), to()))
-            .find(text).stream().map(its -> row(its.row(), Optional.of(its.what()))).toList();
-    return new Lists.Page<>(found, 1, PageOfCases.SIZE, found.size());
+  /** The cases whose reference begins with the text; empty if the text is to be searched for. */
+  Optional<Lists.Page<Lists.CaseRow>> lookUp(String text, int page) {
+    return Optional.of(cases(text, page))
+        .filter(rows -> rows.total() > 0 || text.isBlank() || request.data().isReference(text));
   }
 
-  /** Cases that open for whoever asks, about somebody who seems to be the same person. */
-  List<Lists.CaseRow> about(WhoItIsAbout who) {
-    return who.names().isEmpty()
-        ? List.of()
-        : new FindCases(request, request.tx().cases().openTo(p(), to()))
-            .about(who).stream().map(row -> row(row, Optional.empty())).toList();
-  }
-
-  private Lists.CaseRow row(CaseRow row, Optional<Lists.Found> found) {
+  Lists.CaseRow row(CaseRow row, Optional<Lists.Found> found) {
     String type =
         Optional.ofNullable(request.caller().framework().reviews().get(row.kind()))
             .map(ReviewType::name)

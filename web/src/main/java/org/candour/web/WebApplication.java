@@ -126,6 +126,8 @@ import org.candour.web.signin.SessionController;
 import org.candour.web.signin.SessionResource;
 import org.candour.web.signin.SessionsController;
 import org.candour.web.signin.SignInController;
+import org.candour.web.subjectaccess.BundleDownload;
+import org.candour.web.subjectaccess.SubjectAccessController;
 import org.candour.web.upload.FormWithFile;
 import org.candour.web.work.WorkController;
 import org.eclipse.krazo.Properties;
@@ -230,6 +232,8 @@ public class WebApplication extends Application {
         MailController.class,
         CallbacksController.class,
         RetentionListController.class,
+        SubjectAccessController.class,
+        BundleDownload.class,
         CaseRetentionController.class,
         MeetingRetentionController.class,
         PersonRetentionController.class,

@@ -23,14 +23,15 @@ public class FindResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** The newest cases of this reference, name or word. */
+  /** One page of the cases and meetings that match a reference, name or word. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Paced(Pace.COMPARISON)
   public FoundCases find(@PathParam("partnership") String partnership, Form form) {
     Who who = callers.caller(partnership).who();
     String text = form.text("text");
+    int page = form.optionalNumber("page").orElse(1);
     form.done();
-    return FoundCases.of(casework.lists().find(who, text, 1));
+    return FoundCases.of(casework.lists().search(who, text, page));
   }
 }

@@ -140,6 +140,11 @@ public final class Form {
 
   /** A small whole number from 1 that must be there. */
   public int number(String name) {
+    return required(name, optionalNumber(name), 0);
+  }
+
+  /** A small whole number from 1 that may be left out. */
+  public Optional<Integer> optionalNumber(String name) {
     Optional<JsonNode> sent = read(name);
     Optional<Integer> number =
         sent.filter(n -> n.isIntegralNumber() && n.canConvertToInt() && n.intValue() > 0)
@@ -147,7 +152,7 @@ public final class Form {
     if (sent.isPresent() && number.isEmpty()) {
       fault(name, "must be a whole number from 1.", "Send a number such as 2.");
     }
-    return required(name, number, 0);
+    return number;
   }
 
   /** Whether this is so; not where it is left out. */

@@ -57,6 +57,8 @@ public record LaterCodes(Map<Object, Later> all) {
               Map.entry(Happening.ActionsReminded.class, later(Happening.FactsRecorded.class)),
               Map.entry(Happening.ActionAnswered.class, later(Happening.FactsRecorded.class)),
               Map.entry(ReadKind.ACTIONS, later(ReadKind.CASE)),
+              Map.entry(ReadKind.SEARCH, new Later(DECEMBER_26, ReadKind.CASE)),
+              Map.entry(ReadKind.SUBJECT_ACCESS, new Later(DECEMBER_26, ReadKind.EXPORT)),
               Map.entry(ReadKind.FILE, later(ReadKind.PAPER)),
               Map.entry(FieldKind.CHRONOLOGY, later(FieldKind.GROUP)),
               Map.entry(Happening.TakesPart.class, later(Happening.AccessGiven.class)),

@@ -30,6 +30,12 @@ public final class Lists {
       this(rows, number, size, total, false);
     }
 
+    /** Page {@code number} of a complete list. */
+    public static <T> Page<T> of(List<T> all, int number, int size) {
+      return new Page<>(
+          all.stream().skip((number - 1L) * size).limit(size).toList(), number, size, all.size());
+    }
+
     /** How many pages there are; at least one. */
     public int pages() {
       return (int) Math.max(1, (total + size - 1) / size);
@@ -68,20 +74,43 @@ public final class Lists {
   }
 
   /**
-   * By what a case was found that somebody looked for.
+   * Where a search matched a case.
    *
-   * @param place the entry in which the words stand; 0 where it was found by a name
-   * @param title what that entry says
+   * @param place the matching entry; 0 for a match elsewhere
+   * @param title what matched, in words; empty for a name
+   * @param meeting the meeting whose minutes match
    */
-  public record Found(long place, String title) {
-    /** By the name of whom it is about. */
-    public static Found byName() {
-      return new Found(0, "");
+  public record Found(
+      Source source,
+      long place,
+      String title,
+      Optional<org.candour.casework.store.MeetingRow> meeting) {
+    /** The kinds of text that are searched. */
+    public enum Source {
+      NAME,
+      ENTRY,
+      MINUTES,
+      NOTE
     }
 
-    /** By words in an entry. */
+    /** In the name of the person whom the case is about. */
+    public static Found byName() {
+      return new Found(Source.NAME, 0, "", Optional.empty());
+    }
+
+    /** In an entry. */
     public static Found in(long place, String title) {
-      return new Found(place, title);
+      return new Found(Source.ENTRY, place, title, Optional.empty());
+    }
+
+    /** In the notes on the case's item in a meeting's minutes. */
+    public static Found inMinutes(org.candour.casework.store.MeetingRow meeting, String title) {
+      return new Found(Source.MINUTES, 0, "Minutes of the " + title, Optional.of(meeting));
+    }
+
+    /** In one of the user's own notes. */
+    public static Found inOwnNote() {
+      return new Found(Source.NOTE, 0, "Your notes", Optional.empty());
     }
   }
 

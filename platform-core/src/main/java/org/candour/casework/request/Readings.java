@@ -42,6 +42,17 @@ public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
     write(caller.who(), ReadKind.PAPER, Optional.of(caseId), paper, capacity, refused);
   }
 
+  /**
+   * Logs one stage of a subject access request.
+   *
+   * @param stage a fixed phrase, never the names that were searched for
+   * @param subject the id of a case, or of the partnership's own journal
+   */
+  public void subjectAccess(Caller caller, String stage, String subject) {
+    String capacity = String.join(", ", caller.capacities());
+    write(caller.who(), ReadKind.SUBJECT_ACCESS, Optional.of(subject), stage, capacity, false);
+  }
+
   /** Somebody opened a file that the entry at this place of a case attached. */
   public void file(Caller caller, long place, String caseId) {
     String capacity = String.join(", ", caller.capacities());

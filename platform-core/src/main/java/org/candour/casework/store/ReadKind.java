@@ -20,6 +20,8 @@ public enum ReadKind {
   ACCESS("Who may open it"),
   PEOPLE("The journal of the partnership's people"),
   SAMPLE("A sample for an audit"),
+  SEARCH("Found in a search"),
+  SUBJECT_ACCESS("Subject access request"),
   ACTIONS("Its actions");
 
   private final String words;

@@ -137,6 +137,8 @@ public interface Store {
 
     OwnNotes ownNotes();
 
+    SearchRepository search();
+
     ActionRows actions();
 
     MinutesRows minutes();

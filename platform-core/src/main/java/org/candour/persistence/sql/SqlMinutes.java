@@ -85,7 +85,7 @@ public record SqlMinutes(Sql sql) implements MinutesRows {
         List.of(p.value(), person.value()));
   }
 
-  private static MinutesTextRow row(ResultSet row) throws SQLException {
+  static MinutesTextRow row(ResultSet row) throws SQLException {
     return new MinutesTextRow(
         row.getString("body"),
         row.getString("meeting"),

@@ -74,7 +74,7 @@ public record SqlOwnNotes(Sql sql) implements OwnNotes {
         day);
   }
 
-  private static OwnNoteRow note(ResultSet row) throws SQLException {
+  static OwnNoteRow note(ResultSet row) throws SQLException {
     return new OwnNoteRow(
         row.getString("subject"),
         new PersonId(row.getString("person")),

@@ -52,8 +52,9 @@ public class CaseListController {
   public Response find(
       @PathParam("partnership") String partnership,
       @FormParam("text") @DefaultValue("") String text,
+      @FormParam("page") @DefaultValue("1") int page,
       @Context SecurityContext security) {
-    return show(callers.enter(partnership, security), text, 1, null);
+    return show(callers.enter(partnership, security), text, page, null);
   }
 
   private Response show(Caller caller, String text, int page, @Nullable String done) {
@@ -62,7 +63,7 @@ public class CaseListController {
         "cases/cases.vm",
         Page.of(caller, MenuSection.CASES, "Cases").saying(Done.words(done)),
         CaseListPage.of(
-            casework.lists().find(caller.who(), wanted, Math.max(1, page)),
+            casework.lists().search(caller.who(), wanted, Math.max(1, page)),
             caller,
             wanted,
             now.instant()));

@@ -6,19 +6,34 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Lists;
+import org.candour.casework.search.SearchResults;
 import org.candour.time.Civil;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Badge;
+import org.candour.web.shared.FormPager;
+import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
 
 /**
  * The list of cases as its page shows it.
  *
+ * @param searchPager pages by form when there is a text, which must stay out of URLs
+ * @param sheetLabel says whether the spreadsheet has every page
  * @param sheet where the same is had as a spreadsheet
  * @param runs whether whoever looks is of the business unit
  */
 public record CaseListPage(
-    String base, String text, List<Row> rows, Pager pager, String sheet, boolean runs) {
+    String base,
+    String text,
+    List<Row> rows,
+    Pager pager,
+    FormPager searchPager,
+    List<Link> meetings,
+    String meetingsShown,
+    List<String> notSearched,
+    String sheet,
+    String sheetLabel,
+    boolean runs) {
   /**
    * One case.
    *
@@ -39,15 +54,45 @@ public record CaseListPage(
       Badge badge,
       String day) {}
 
-  static CaseListPage of(Lists.Page<Lists.CaseRow> page, Caller caller, String text, Instant now) {
+  static CaseListPage of(SearchResults results, Caller caller, String text, Instant now) {
     String base = Addresses.of("p", caller.who().partnership().value());
+    Lists.Page<Lists.CaseRow> page = results.cases();
+    boolean onlyThisPage = !results.notSearched().isEmpty() && page.pages() > 1;
     return new CaseListPage(
         base,
         text,
         page.rows().stream().map(r -> row(r, base, now)).toList(),
-        Pager.of(page, base + "/cases?text=" + Addresses.encoded(text) + "&page="),
+        Pager.of(page, base + "/cases?page="),
+        FormPager.of(results.longerList()),
+        results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
+        FormPager.of(results.meetings()).shown(),
+        results.notSearched(),
         base + "/spreadsheets/cases?" + asked(page.rows(), text),
+        onlyThisPage ? "Download this page as a spreadsheet" : "Download as a spreadsheet",
         caller.runs());
+  }
+
+  private static Link link(SearchResults.MeetingMatch match, String base) {
+    return new Link(
+        (match.inMinutes() ? "Minutes of the " : "Files of the ") + match.title(),
+        base
+            + Addresses.of(
+                "meetings", match.body(), match.meeting(), match.inMinutes() ? "minutes" : "files"),
+        false);
+  }
+
+  private static String href(Lists.Found found, String base, String reference) {
+    String casePage = base + Addresses.of("cases", reference);
+    return switch (found.source()) {
+      case NAME -> casePage;
+      case ENTRY -> casePage + "/history#entry-" + found.place();
+      case NOTE -> casePage + "/notes";
+      case MINUTES ->
+          found
+              .meeting()
+              .map(row -> base + Addresses.of("meetings", row.body(), row.meeting(), "minutes"))
+              .orElse(casePage);
+    };
   }
 
   /** What was found by a name or a word is asked for by its references: a name is in no address. */
@@ -73,11 +118,7 @@ public record CaseListPage(
         base + Addresses.of("cases", row.reference()),
         row.initials(),
         row.found().map(Lists.Found::title).orElse(""),
-        row.found()
-            .map(
-                its ->
-                    base + Addresses.of("cases", row.reference()) + "/history#entry-" + its.place())
-            .orElse(""),
+        row.found().map(found -> href(found, base, row.reference())).orElse(""),
         row.reviewType(),
         row.stands(),
         row.received().words(),

@@ -12,7 +12,9 @@ public enum MenuSection {
   PEOPLE("People", "/people"),
   POLICY("Policy", "/policy"),
   /** For who scrutinises or runs the partnership. */
-  SCRUTINY("Scrutiny", "/scrutiny");
+  SCRUTINY("Scrutiny", "/scrutiny"),
+  /** For the business unit. */
+  SUBJECT_ACCESS("Subject access", "/subject-access");
 
   private final String label;
   private final String path;
@@ -23,7 +25,11 @@ public enum MenuSection {
   }
 
   boolean isFor(Caller caller) {
-    return this != SCRUTINY || caller.scrutinises() || caller.runs();
+    return switch (this) {
+      case SCRUTINY -> caller.scrutinises() || caller.runs();
+      case SUBJECT_ACCESS -> caller.runs();
+      default -> true;
+    };
   }
 
   String label() {

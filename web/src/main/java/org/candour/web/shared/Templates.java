@@ -47,6 +47,7 @@ public class Templates {
             ROOT + "shared/layout.vm",
             ROOT + "shared/parts.vm",
             ROOT + "form/fields.vm",
+            ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",
             ROOT + "meetings/parts.vm",
             ROOT + "operator/fields.vm",

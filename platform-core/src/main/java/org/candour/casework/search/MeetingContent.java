@@ -1,0 +1,82 @@
+package org.candour.casework.search;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.casework.files.Attachments;
+import org.candour.casework.files.FileView;
+import org.candour.casework.meetings.MeetingFiles;
+import org.candour.casework.minutes.MinutesPart;
+import org.candour.casework.minutes.MinutesReader;
+import org.candour.casework.minutes.MinutesView;
+import org.candour.casework.request.Request;
+import org.candour.casework.store.Ids;
+import org.candour.casework.store.MeetingItemRow;
+import org.candour.casework.store.MeetingRow;
+import org.candour.journal.Entry;
+import org.candour.time.Civil;
+
+/**
+ * The minutes and files of one meeting, as far as the user may see them.
+ *
+ * @param minutes every readable version, the newest first
+ * @param caseOfItem the id of the case of each agenda item
+ * @param files including earlier versions
+ */
+public record MeetingContent(
+    MeetingRow row,
+    String bodyName,
+    List<MinutesView> minutes,
+    Map<String, String> caseOfItem,
+    List<FileView> files) {
+
+  /** Loads a meeting through the user's views of its minutes and files. */
+  public static MeetingContent load(Request request, MeetingRow row) {
+    Map<String, String> caseOfItem =
+        request.tx().meetings().items(request.partnership(), row.body(), row.meeting()).stream()
+            .collect(Collectors.toMap(MeetingItemRow::item, MeetingItemRow::caseId));
+    MeetingFiles meetingFiles = new MeetingFiles(request);
+    List<Entry> attached = meetingFiles.entries(row.body(), row.meeting());
+    boolean visible =
+        !attached.isEmpty() && meetingFiles.open(row.body(), row.meeting()).isPresent();
+    return new MeetingContent(
+        row,
+        request.bodyName(row.body()),
+        new MinutesReader(request).versions(row.body(), row.meeting()),
+        caseOfItem,
+        visible
+            ? allVersions(Attachments.files(request, Ids.ofBody(row.body()), attached))
+            : List.of());
+  }
+
+  /** These files and their earlier versions, oldest first, without those that were erased. */
+  public static List<FileView> allVersions(List<FileView> files) {
+    return files.stream()
+        .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
+        .filter(file -> file.state() != FileView.State.ERASED)
+        .sorted(Comparator.comparing(FileView::place))
+        .toList();
+  }
+
+  /** For example "Review Panel, 14 January 2026". */
+  public String title() {
+    return bodyName + ", " + Civil.words(row.starts().day());
+  }
+
+  /** The case that a part of the minutes is about; empty for the general parts. */
+  public Optional<String> caseOf(MinutesPart part) {
+    return Optional.ofNullable(caseOfItem.get(part.id()));
+  }
+
+  /** The parts whose notes match, in any version. */
+  public List<MinutesPart> partsMatching(Predicate<String> matcher) {
+    return minutes.stream()
+        .flatMap(version -> version.parts().stream())
+        .filter(part -> matcher.test(part.text()))
+        .toList();
+  }
+}

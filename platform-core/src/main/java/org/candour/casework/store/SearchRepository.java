@@ -1,0 +1,22 @@
+package org.candour.casework.store;
+
+import java.util.List;
+import org.candour.casework.store.minutes.MinutesTextRow;
+import org.candour.casework.store.notes.OwnNoteRow;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+/** Queries that only search needs: text stored outside the journals, and who holds it. */
+public interface SearchRepository {
+  /** One user's own notes, on all cases. */
+  List<OwnNoteRow> notesBy(PartnershipId p, PersonId author);
+
+  /** The notes of all minutes that have not been sent yet. */
+  List<MinutesTextRow> draftMinutes(PartnershipId p);
+
+  /** The other users who keep private notes on a case that the user can open. */
+  List<PersonId> otherNoteAuthors(PartnershipId p, OpenTo to);
+
+  /** The agencies that have a draft return on a case that the user can open. */
+  List<String> agenciesWithDrafts(PartnershipId p, OpenTo to);
+}

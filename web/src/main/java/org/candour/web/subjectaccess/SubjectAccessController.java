@@ -1,0 +1,122 @@
+package org.candour.web.subjectaccess;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.casework.Casework;
+import org.candour.casework.request.Caller;
+import org.candour.casework.subjectaccess.BundlePreview;
+import org.candour.casework.subjectaccess.SubjectAccessResults;
+import org.candour.edge.Pace;
+import org.candour.edge.Paced;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.Submitted;
+import org.candour.web.look.LooksFirst;
+import org.candour.web.shared.Addresses;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.PageCallers;
+import org.candour.web.shared.Pages;
+
+/** The four steps of a subject access request: search, select, choose names, download. */
+@Path("p/{partnership}/subject-access")
+@Controller
+@RequestScoped
+public class SubjectAccessController {
+  @Inject Casework casework;
+  @Inject PageCallers callers;
+  @Inject Pages pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** The empty search form. */
+  @GET
+  public Response start(@Context SecurityContext security) {
+    return search(businessUnit(security), new SubjectAccessForm(Submitted.nothing()), List.of());
+  }
+
+  /** The step that was asked for, or the first earlier one that has an error. */
+  @POST
+  @LooksFirst
+  @Paced(Pace.COMPARISON)
+  public Response step(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
+    Caller caller = businessUnit(security);
+    SubjectAccessForm form = new SubjectAccessForm(new Submitted(fields));
+    String step = form.fields().text(SubjectAccessForm.STEP);
+    if (step.equals("search") || !form.searchErrors().isEmpty()) {
+      return search(caller, form, form.searchErrors());
+    }
+    if (!step.equals("choose") && !step.equals("download")) {
+      return results(caller, form, List.of());
+    }
+    if (!form.selectionErrors().isEmpty()) {
+      return results(caller, form, form.selectionErrors());
+    }
+    BundlePreview preview =
+        casework
+            .subjectAccess()
+            .preview(caller.who(), form.selection())
+            .orElseThrow(NotFoundException::new);
+    List<FieldError> errors = form.redactionErrors();
+    return step.equals("choose") || !errors.isEmpty()
+        ? show(
+            caller,
+            "choose",
+            "Choose files and names",
+            errors,
+            ChoicesPage.of(url(), form, preview, errors))
+        : show(
+            caller,
+            "download",
+            "Download the bundle",
+            errors,
+            DownloadPage.of(url(), form, preview));
+  }
+
+  private Response search(Caller caller, SubjectAccessForm form, List<FieldError> errors) {
+    return show(
+        caller, "search", "Subject access request", errors, SearchPage.of(url(), form, errors));
+  }
+
+  private Response results(Caller caller, SubjectAccessForm form, List<FieldError> errors) {
+    SubjectAccessResults results =
+        casework
+            .subjectAccess()
+            .search(caller.who(), form.query(), form.page())
+            .orElseThrow(NotFoundException::new);
+    ResultsPage page = ResultsPage.of(Addresses.of("p", partnership), form, results, errors);
+    return show(caller, "results", "Select what to include", errors, page);
+  }
+
+  private Response show(
+      Caller caller, String template, String title, List<FieldError> errors, Object view) {
+    return pages.show(
+        errors.isEmpty() ? 200 : 422,
+        "subjectaccess/" + template + ".vm",
+        Page.of(caller, MenuSection.SUBJECT_ACCESS, title).failing(!errors.isEmpty()),
+        view);
+  }
+
+  private Caller businessUnit(SecurityContext security) {
+    Caller caller = callers.enter(partnership, security);
+    if (!casework.subjectAccess().isAllowed(caller.who())) {
+      throw new NotFoundException();
+    }
+    return caller;
+  }
+
+  private String url() {
+    return Addresses.of("p", partnership, "subject-access");
+  }
+}
