@@ -21,6 +21,12 @@ public class Bulkhead {
 
   private static final int WAITING_PER_NODE = 100;
 
+  /**
+   * No method may be declared {@code synchronized}: the CDI proxy copies the modifier, and a
+   * waiting request would keep the proxy locked against the release that it waits for.
+   */
+  private final Object lock = new Object();
+
   private final List<Permit> running = new ArrayList<>();
   private final List<Permit> waiting = new ArrayList<>();
 
@@ -36,35 +42,39 @@ public class Bulkhead {
   }
 
   /** Waits for a slot, first come first served; empty if none is free in time. */
-  synchronized Optional<Permit> acquire(String partnership, String user, Duration patience) {
+  Optional<Permit> acquire(String partnership, String user, Duration patience) {
     Permit permit = new Permit(partnership, user);
-    waiting.add(permit);
-    try {
-      boolean queueIsFull =
-          waiting.size() > WAITING_PER_NODE
-              || count(waiting, partnership) > WAITING_PER_PARTNERSHIP;
-      long deadline = System.nanoTime() + (queueIsFull ? 0 : patience.toNanos());
-      while (!isNext(permit)) {
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
-          return Optional.empty();
+    synchronized (lock) {
+      waiting.add(permit);
+      try {
+        boolean queueIsFull =
+            waiting.size() > WAITING_PER_NODE
+                || count(waiting, partnership) > WAITING_PER_PARTNERSHIP;
+        long deadline = System.nanoTime() + (queueIsFull ? 0 : patience.toNanos());
+        while (!isNext(permit)) {
+          long left = deadline - System.nanoTime();
+          if (left <= 0) {
+            return Optional.empty();
+          }
+          TimeUnit.NANOSECONDS.timedWait(lock, left);
         }
-        TimeUnit.NANOSECONDS.timedWait(this, left);
+        running.add(permit);
+        return Optional.of(permit);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Optional.empty();
+      } finally {
+        waiting.remove(permit);
+        lock.notifyAll();
       }
-      running.add(permit);
-      return Optional.of(permit);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    } finally {
-      waiting.remove(permit);
-      notifyAll();
     }
   }
 
-  synchronized void release(Permit permit) {
-    running.remove(permit);
-    notifyAll();
+  void release(Permit permit) {
+    synchronized (lock) {
+      running.remove(permit);
+      lock.notifyAll();
+    }
   }
 
   private boolean isNext(Permit permit) {

@@ -2,6 +2,7 @@ package org.candour.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,5 +73,11 @@ class BulkheadTest {
     assertThat(bulkhead.acquire("north", "ann", LONG)).isEmpty();
     assertThat(now("south", "dan")).isPresent();
     queue.forEach(request -> request.cancel(true));
+  }
+
+  @Test
+  void a_waiting_request_cannot_hold_the_lock_of_the_cdi_proxy() {
+    assertThat(Bulkhead.class.getDeclaredMethods())
+        .noneMatch(method -> Modifier.isSynchronized(method.getModifiers()));
   }
 }
