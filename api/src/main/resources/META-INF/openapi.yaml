@@ -1751,6 +1751,159 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/erasure/cases/{reference}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listStoredDataOfCase
+      tags: [retention]
+      summary: List what can be erased of a case, and preview an erasure
+      description: For the business unit; 404 for others. Items are described without their text.
+      parameters:
+        - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
+      responses:
+        "200":
+          description: What is stored.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StoredData" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: eraseStoredDataOfCase
+      tags: [retention]
+      summary: Erase stored data of a case
+      description: "For the business unit, also in a closed partnership. Erases all of the items or none. Takes at most 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/EraseItems" }
+            examples:
+              erase:
+                summary: Erase one item for good
+                value: { items: [01kd6w3y8rq3n9v4t5b6c7d8e9], reason: It is about another family., confirm: cannot be undone }
+      responses:
+        "200":
+          description: What is left.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StoredData" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/erasure/bodies/{body}/meetings/{meeting}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: listStoredDataOfMeeting
+      tags: [retention]
+      summary: List what can be erased of a meeting, and preview an erasure
+      description: For the business unit; 404 for others. Items are described without their text.
+      parameters:
+        - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
+      responses:
+        "200":
+          description: What is stored.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StoredData" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: eraseStoredDataOfMeeting
+      tags: [retention]
+      summary: Erase stored data of a meeting
+      description: "For the business unit, also in a closed partnership. Erases all of the items or none. Takes at most 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/EraseItems" }
+            examples:
+              erase:
+                summary: Erase one item for good
+                value: { items: [01kd6w3y8rq3n9v4t5b6c7d8e9], reason: It is about another family., confirm: cannot be undone }
+      responses:
+        "200":
+          description: What is left.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StoredData" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/erasure:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listStoredDataOfPartnership
+      tags: [retention]
+      summary: List what can be erased of the partnership outside its cases and meetings, and preview an erasure
+      description: For the business unit; 404 for others. Items are described without their text.
+      parameters:
+        - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
+      responses:
+        "200":
+          description: What is stored.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StoredData" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: eraseStoredDataOfPartnership
+      tags: [retention]
+      summary: Erase stored data of the partnership outside its cases and meetings
+      description: "For the business unit, also in a closed partnership. Erases all of the items or none. Takes at most 128 kB."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/EraseItems" }
+            examples:
+              erase:
+                summary: Erase one item for good
+                value: { items: [01kd6w3y8rq3n9v4t5b6c7d8e9], reason: It is about another family., confirm: cannot be undone }
+      responses:
+        "200":
+          description: What is left.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StoredData" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/retention/people:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -2578,7 +2731,7 @@ paths:
       tags: [cases]
       summary: What the signed-in person notes on a case for themself
       description: >
-        Nobody else reads it, and it is no part of the record. It goes when something of the case is erased, and a week
+        Nobody else reads it, and it is no part of the record. Erased answers are removed from it. It goes when the case is erased, and a week
         after they have left the partnership.
       responses:
         "200":
@@ -4260,7 +4413,53 @@ components:
         holdReason: { type: string }
         answers: { type: integer, description: How many personal answers an erasure removes. }
         files: { type: integer, description: How many files it removes. }
+        impact: { $ref: "#/components/schemas/ErasureImpact" }
         against: { type: array, description: "Why it cannot be erased today; empty when it can.", items: { $ref: "#/components/schemas/Reason" } }
+    StoredData:
+      type: object
+      required: [title, items]
+      additionalProperties: false
+      properties:
+        title: { type: string }
+        items: { type: array, items: { $ref: "#/components/schemas/StoredItem" } }
+        impact: { $ref: "#/components/schemas/ErasureImpact" }
+    StoredItem:
+      description: One answer, file or draft that can be erased.
+      type: object
+      required: [id, label, detail, hidden]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        place: { type: integer, format: int64, description: Its journal entry. Left out for a draft. }
+        label: { type: string }
+        detail: { type: string, description: Who recorded it and when. }
+        hidden: { type: boolean, description: Whether the caller cannot read it. }
+    ErasureImpact:
+      description: What an erasure changes besides the chosen items.
+      type: object
+      required: [draftReturns, privateNotes, draftMinutes, packFiles, savedForms]
+      additionalProperties: false
+      properties:
+        draftReturns: { $ref: "#/components/schemas/DraftCounts" }
+        privateNotes: { $ref: "#/components/schemas/DraftCounts" }
+        draftMinutes: { $ref: "#/components/schemas/DraftCounts" }
+        packFiles: { type: integer, description: "Generated pack files that are deleted, and rebuilt on request." }
+        savedForms: { type: integer, description: "Forms saved after a session ended. They are encrypted, so all are deleted." }
+    DraftCounts:
+      type: object
+      required: [deleted, redacted, kept]
+      additionalProperties: false
+      properties:
+        deleted: { type: integer }
+        redacted: { type: integer, description: "Those that quote an erased answer, which is replaced by a marker." }
+        kept: { type: integer, description: Those that are left unchanged. }
+    EraseItems:
+      type: object
+      required: [items, reason, confirm]
+      properties:
+        items: { type: array, minItems: 1, maxItems: 100, items: { type: string, maxLength: 200 } }
+        reason: { type: string, maxLength: 20000 }
+        confirm: { type: string, enum: [cannot be undone] }
     RetentionEntry:
       description: "What may be done about keeping a record, told apart by `do`."
       oneOf:
@@ -5964,7 +6163,8 @@ components:
       description: |
         Erase personal values for good, each by the entry that holds it and its field. For the business
         unit, with the reason. The entries stay, with a mark in place of each value, and their hashes
-        hold. Replies kept for idempotency keys of the same case, body or people are removed. Needs
+        hold. Replies kept for idempotency keys of the same case, body or people are removed, and
+        drafts and private notes that quote a value are redacted: preview that at `erasure`. Needs
         `If-Match` where the address takes one. A person whose name is erased is shown as “Name erased”.
       allOf:
         - $ref: "#/components/schemas/Terms"

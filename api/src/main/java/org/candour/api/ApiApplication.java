@@ -64,6 +64,7 @@ import org.candour.api.record.ExportResource;
 import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
 import org.candour.api.record.RefusalsResource;
+import org.candour.api.retention.ErasureResource;
 import org.candour.api.retention.RetentionResource;
 import org.candour.api.returns.AgencyMailsResource;
 import org.candour.api.returns.ReturnResource;
@@ -141,6 +142,7 @@ public class ApiApplication extends Application {
         MailResource.class,
         CallbacksResource.class,
         RetentionResource.class,
+        ErasureResource.class,
         PeopleResource.class,
         JoinResource.class,
         ProblemsResource.class,

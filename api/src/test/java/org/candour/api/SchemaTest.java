@@ -75,6 +75,7 @@ import org.candour.api.problem.RuleBody;
 import org.candour.api.record.HeadsResource;
 import org.candour.api.record.KeysResource;
 import org.candour.api.retention.RetentionBody;
+import org.candour.api.retention.StoredDataResponse;
 import org.candour.api.returns.AgencyMailsBody;
 import org.candour.api.returns.ReturnBody;
 import org.candour.api.returns.ReturnForms;
@@ -295,6 +296,10 @@ class SchemaTest {
           Map.entry("Vacancy", PeopleBody.VacancyBody.class),
           Map.entry("UnheldPost", PeopleBody.UnheldBody.class),
           Map.entry("Retention", RetentionBody.class),
+          Map.entry("StoredData", StoredDataResponse.class),
+          Map.entry("StoredItem", StoredDataResponse.ItemResponse.class),
+          Map.entry("ErasureImpact", StoredDataResponse.ImpactResponse.class),
+          Map.entry("DraftCounts", StoredDataResponse.DraftCounts.class),
           Map.entry("RetentionList", RetentionBody.ListBody.class),
           Map.entry("KeptRecord", RetentionBody.KeptBody.class),
           Map.entry("Callbacks", CallbacksBody.class),

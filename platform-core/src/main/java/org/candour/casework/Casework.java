@@ -8,6 +8,7 @@ import org.candour.casework.access.AccessService;
 import org.candour.casework.actions.ActionService;
 import org.candour.casework.cases.CaseService;
 import org.candour.casework.closure.ClosureService;
+import org.candour.casework.erasure.ErasureService;
 import org.candour.casework.letters.LetterService;
 import org.candour.casework.mail.MailService;
 import org.candour.casework.meetings.DutyService;
@@ -24,6 +25,7 @@ import org.candour.casework.policy.DraftService;
 import org.candour.casework.policy.PolicyUpdateService;
 import org.candour.casework.policy.TemplateService;
 import org.candour.casework.policy.VersionService;
+import org.candour.casework.record.ErasureCleanup;
 import org.candour.casework.record.RecordService;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Policies;
@@ -183,6 +185,16 @@ public class Casework {
   /** What was begun just now and goes on behind the pages. */
   Errands errands() {
     return errands;
+  }
+
+  /** What is stored, and erasing chosen parts of it. */
+  public ErasureService erasure() {
+    return new ErasureService(runner, queries);
+  }
+
+  /** Completes erasures in the background. */
+  public ErasureCleanup erasureCleanup() {
+    return new ErasureCleanup(runner, queries);
   }
 
   /** What is past its time, and holds. */

@@ -392,6 +392,11 @@ public sealed interface Happening {
    * erased themselves.
    */
   record ValuesErased(List<Erasure> erased, Map<String, Value> answers) implements Happening {
+    /**
+     * The answer that counts the drafts erased with them. Drafts are stored outside the journal.
+     */
+    public static final String DRAFTS = "drafts-erased";
+
     public ValuesErased {
       erased = List.copyOf(erased);
       answers = Map.copyOf(answers);

@@ -136,6 +136,7 @@ public record CaseEntryWords(
           case "why", "reason" -> "Reason";
           case Happening.ScrutinyNoted.TEXT -> "In their words";
           case Happening.Corrected.HAPPENED -> "It happened";
+          case Happening.ValuesErased.DRAFTS -> "Drafts erased";
           default -> FrameworkNames.own(id);
         },
         Optional.empty(),

@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.candour.casework.store.MeetingItemRow;
@@ -35,8 +37,74 @@ class ErasedCopiesTest {
           new TreeSet<>(new Sql(owner).query(ROOM_FOR_TEXT, row -> row.getString(1), List.of()));
       TreeSet<String> told = new TreeSet<>(SqlCopies.REMOVE.keySet());
       told.addAll(SqlCopies.NONE.keySet());
+      told.addAll(SqlCopies.DRAFTS.keySet());
       assertEquals(told, tables, "a table is to be reached by an erasure, or said why not");
     }
+  }
+
+  /** How each column that is wide enough for a name is erased, or why it holds none. */
+  private static final Map<String, String> SHORT_TEXT =
+      Map.ofEntries(
+          Map.entry("person.name", "derived from the partnership's journal"),
+          Map.entry("person.address", "derived from the partnership's journal"),
+          Map.entry("review_case.about", "derived from the case's journal"),
+          Map.entry("invitation.name", "cleared when the first user accepts"),
+          Map.entry("partnership.name", "the name of an organisation"),
+          Map.entry("draft.title", "deleted with the policy draft"),
+          Map.entry("case_party.party", "ids"),
+          Map.entry("reading.capacity", "role names from the framework"),
+          Map.entry("reading.part", "names from the framework and entry numbers"));
+
+  @Test
+  void in_every_column_that_has_room_for_a_name(TestStore db) throws SQLException {
+    try (Connection owner = db.server().asOwner()) {
+      List<String> columns =
+          new Sql(owner)
+              .query(
+                  "select concat(table_name, '.', column_name) from information_schema.columns"
+                      + " where table_schema = database() and table_name <> 'flyway_schema_history'"
+                      + " and data_type = 'varchar' and character_set_name <> 'ascii' and character_maximum_length > 80",
+                  row -> row.getString(1),
+                  List.of());
+      assertThat(columns)
+          .as("Erase the new column, and say how in SHORT_TEXT")
+          .containsExactlyInAnyOrderElementsOf(SHORT_TEXT.keySet());
+    }
+  }
+
+  @Test
+  void in_every_table_of_drafts_when_a_case_or_a_sandbox_is_erased(TestStore db) {
+    String caseId = (String) TenancyTest.fill(db).getOrDefault("Cases.byId", List.of()).get(0);
+    assertThat(SqlCopies.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") > 0);
+
+    db.run(tx -> tx.erasures().deleteDrafts(db.there(), caseId));
+    db.run(tx -> tx.erasures().deleteWorkingData(db.there()));
+    assertThat(SqlCopies.DRAFTS.keySet())
+        .as("another tenant's erasure")
+        .allMatch(table -> rows(db, table, "true") > 0);
+
+    db.run(tx -> tx.erasures().deleteDrafts(db.here(), caseId));
+    assertThat(SqlCopies.DRAFTS.keySet())
+        .allMatch(
+            table ->
+                rows(
+                        db,
+                        table,
+                        table.equals("minutes_text") ? "part = 'i1'" : "subject = '" + caseId + "'")
+                    == 0);
+
+    db.run(tx -> tx.erasures().deleteWorkingData(db.here()));
+    assertThat(SqlCopies.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") == 0);
+    assertThat(SqlCopies.REMOVE.keySet()).allMatch(table -> rows(db, table, "true") == 0);
+    assertThat(rows(db, "draft_revision", "true")).isZero();
+    assertThat(rows(db, "callback", "address <> ''")).isZero();
+  }
+
+  private static int rows(TestStore db, String table, String condition) {
+    String query = "select count(*) from " + table + " where partnership = ? and " + condition;
+    return db.store()
+        .withSql(sql -> sql.query(query, row -> row.getInt(1), List.of(db.here().value())))
+        .get(0);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,10 +11,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
+import org.candour.casework.erasure.ErasureScope;
+import org.candour.casework.journal.Redactor;
 import org.candour.casework.mail.OutgoingMail;
 import org.candour.casework.mail.WrittenMail;
 import org.candour.casework.notes.NoteService;
@@ -149,16 +153,27 @@ class OwnNotesTest {
   }
 
   @Test
-  void go_with_an_erasure_in_the_case(TestStore db) {
+  void lose_the_text_that_is_erased_from_the_case_and_can_be_erased_unseen(TestStore db) {
     AskedCase at = AskedCase.referred(db);
     keeps(at, "a", "Ring the school about the fall.", Optional.empty(), false);
+    keeps(at, "b", "They said: A fall.", Optional.empty(), false);
     AskedCase.done(
         at.does(
             "ben",
             new Command.Erase(
                 List.of(new Command.Erase.Answer(3, "summary")), "The family asked for it."),
             Terms.now().having(at.seen().tag())));
-    assertEquals(List.of(), texts(at, "ann"));
+    assertThat(texts(at, "ann"))
+        .containsExactlyInAnyOrder(
+            "Ring the school about the fall.", "They said: " + Redactor.MARKER);
+
+    Command.EraseItems all = new Command.EraseItems(Set.of("private-notes"), "The family asked.");
+    AskedCase.done(
+        at.casework()
+            .erasure()
+            .erase(
+                AskedCase.who(db, "ben"), new ErasureScope.Case(at.reference()), all, Terms.now()));
+    assertThat(texts(at, "ann")).containsExactly(Redactor.MARKER, Redactor.MARKER);
   }
 
   @Test

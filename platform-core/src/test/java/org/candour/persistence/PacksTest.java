@@ -350,7 +350,7 @@ class PacksTest {
                     List.of(new Command.Erase.Answer(place, "summary")), "The family asked."),
                 Terms.now()));
     assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
-    assertEquals("", ground.part("nurse", "The referral").note());
+    assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
     assertFalse(ground.text("manager", 1, 1, 99).contains("A fall."));
     assertEquals(
         before.parts().stream().map(Part::place).toList(),

@@ -1,6 +1,7 @@
 package org.candour.persistence;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,15 +14,21 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.WorksFor;
 import org.candour.casework.Casework;
+import org.candour.casework.cases.CaseEntries;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
+import org.candour.casework.erasure.ErasureScope;
+import org.candour.casework.erasure.ErasureService;
+import org.candour.casework.erasure.StoredData;
 import org.candour.casework.files.Attachments;
 import org.candour.casework.files.FileKeys;
 import org.candour.casework.files.SentFile;
@@ -30,16 +37,22 @@ import org.candour.casework.files.Where;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesService;
 import org.candour.casework.people.FirstPeople;
+import org.candour.casework.request.Caller;
+import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.Policies;
+import org.candour.casework.request.Request;
 import org.candour.casework.retention.RecordOf;
 import org.candour.casework.retention.RetentionService;
 import org.candour.casework.retention.RetentionView;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.minutes.MinutesTextRow;
+import org.candour.casework.store.opening.ClosingRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.engine.Rules;
+import org.candour.engine.people.Held;
 import org.candour.journal.Basis;
+import org.candour.journal.Happening;
 import org.candour.pathway.Retention;
 import org.candour.pathway.Retention.KeptFor;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
@@ -484,5 +497,239 @@ class RetentionTest {
     assertEquals(List.of(), unit.left("Ida"));
     assertEquals(List.of(), unit.past());
     unit.verifies(heads);
+  }
+
+  /** A case that was closed as a mistake after the chair sent its minutes back. */
+  private static Decided commentedOn(TestStore db) {
+    Decided decided = Decided.on(db);
+    Unit unit = Unit.on(db, "2026-02-02");
+    MinutesService minutes = unit.casework().minutes();
+    Command.OnMinutes send = new Command.SendMinutes(Optional.empty());
+    long sent =
+        done(minutes.on(unit.who(), "panel", decided.meeting(), send, Terms.now()))
+            .sent()
+            .orElseThrow()
+            .place();
+    Command.OnMinutes comment = new Command.AnswerMinutes(sent, false, "The child is called Ida.");
+    done(minutes.on(unit.who("director"), "panel", decided.meeting(), comment, Terms.now()));
+    Terms why =
+        new Terms(
+            Basis.ACT, Optional.empty(), Optional.of("Twice."), Optional.empty(), Optional.empty());
+    done(
+        unit.casework()
+            .cases()
+            .on(
+                unit.who(),
+                decided.reference(),
+                new Command.SetAside(Optional.empty(), "Sent twice."),
+                why));
+    return decided;
+  }
+
+  @Test
+  void of_a_case_takes_the_comments_on_its_minutes_with_it(TestStore db, @TempDir Path heads) {
+    Decided decided = commentedOn(db);
+    Unit unit = Unit.on(db, PAST);
+    done(unit.does(new RecordOf.Meeting("panel", decided.meeting()), ERASE));
+    unit.casework().erasureCleanup().run(db.here());
+    assertThat(unit.left("Ida")).containsExactly("personal_value");
+
+    done(unit.does(new RecordOf.Case(decided.reference()), ERASE));
+    assertThat(unit.left("Ida")).isEmpty();
+    MinutesService minutes = unit.casework().minutes();
+    MinutesPart item =
+        minutes
+            .view(unit.who(), "panel", decided.meeting(), Optional.empty())
+            .orElseThrow()
+            .parts()
+            .stream()
+            .filter(part -> part.title().contains(decided.reference()))
+            .findFirst()
+            .orElseThrow();
+    Command.OnMinutes write = new Command.WriteMinutes(item.id(), "Ida", item.mark());
+    assertThat(minutes.on(unit.who(), "panel", decided.meeting(), write, Terms.now()))
+        .isInstanceOf(Outcome.Refused.class);
+    unit.verifies(heads);
+  }
+
+  @Test
+  void of_a_case_that_an_earlier_release_erased_loses_its_comments_in_the_cleanup(
+      TestStore db, @TempDir Path heads) {
+    Decided decided = commentedOn(db);
+    Unit unit = Unit.on(db, PAST);
+    done(
+        new CommandRunner(db.store(), unit.policies(), unit::now)
+            .<String>write(
+                unit.who(),
+                ERASE,
+                Terms.now(),
+                Optional.empty(),
+                change -> {
+                  CaseEntries cases = new CaseEntries(change);
+                  Request.Opened opened = cases.find(decided.reference());
+                  cases.erase(
+                      opened.row(),
+                      opened.journal(),
+                      List.of(new Happening.RetentionEnded(Optional.empty(), Optional.empty())));
+                  return new CommandRunner.Written<>("erased", "retention");
+                },
+                Outcome.Done::new));
+    RecordOf meeting = new RecordOf.Meeting("panel", decided.meeting());
+    done(unit.does(meeting, new Command.PlaceHold("An inquiry.")));
+    unit.casework().erasureCleanup().run(db.here());
+    assertThat(unit.left("Ida")).containsExactly("personal_value");
+
+    done(unit.does(meeting, new Command.LiftHold("It is over.")));
+    unit.casework().erasureCleanup().run(db.here());
+    assertThat(unit.left("Ida")).isEmpty();
+    unit.verifies(heads);
+  }
+
+  @Test
+  void of_a_case_keeps_comments_on_its_minutes_from_a_user_with_a_conflict_of_interest(
+      TestStore db) {
+    Decided decided = commentedOn(db);
+    Unit unit = Unit.on(db, PAST);
+    new Panel(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
+    Who other = unit.who("other");
+    Casework casework = unit.casework();
+    ErasureScope meeting = new ErasureScope.Meeting("panel", decided.meeting());
+    assertThat(
+            casework
+                .minutes()
+                .view(other, "panel", decided.meeting(), Optional.empty())
+                .orElseThrow()
+                .back())
+        .contains("Ida");
+    StoredData.Item comment = casework.erasure().list(other, meeting).orElseThrow().items().get(0);
+
+    done(
+        casework
+            .access()
+            .on(
+                other,
+                decided.reference(),
+                new Command.DeclareConflict(other.person(), "A neighbour."),
+                Terms.now()));
+    assertThat(
+            casework
+                .minutes()
+                .view(other, "panel", decided.meeting(), Optional.empty())
+                .orElseThrow()
+                .toString())
+        .doesNotContain("called Ida");
+    assertThat(casework.meetings().view(other, "panel", decided.meeting()).orElseThrow().toString())
+        .doesNotContain("called Ida");
+    assertThat(casework.erasure().list(other, meeting).orElseThrow().items()).isEmpty();
+    Command.Erase byPlace =
+        new Command.Erase(
+            List.of(new Command.Erase.Answer(comment.place().orElseThrow(), "reason")), "Asked.");
+    assertThat(casework.meetings().on(other, "panel", decided.meeting(), byPlace, Terms.now()))
+        .isInstanceOf(Outcome.Refused.class);
+
+    done(
+        casework
+            .erasure()
+            .erase(
+                unit.who(),
+                meeting,
+                new Command.EraseItems(Set.of(comment.id()), "Asked."),
+                Terms.now()));
+    assertThat(unit.left("Ida")).isEmpty();
+  }
+
+  @Test
+  void can_be_erased_and_closed_to_leavers_in_a_closed_partnership(TestStore db) {
+    RecordOf.Person una = left(db);
+    Unit first = Unit.on(db, FIRST_DAY);
+    RecordOf.Case ended = first.refers();
+    Unit unit = Unit.on(db, PAST);
+    Unit.on(db, "2026-02-02").ends(ended);
+    unit.says(holds(una.person(), LocalDate.parse(PAST), Optional.empty()));
+    done(unit.does(ended, new Command.PlaceHold("An inquest.")));
+    Held appointment =
+        unit
+            .casework()
+            .people()
+            .view(unit.who(), Optional.empty())
+            .orElseThrow()
+            .roster()
+            .held()
+            .stream()
+            .filter(
+                held ->
+                    held.appointment().person().equals(una.person())
+                        && held.appointment().until().isEmpty())
+            .findFirst()
+            .orElseThrow();
+    db.run(
+        tx ->
+            tx.openings()
+                .change(db.here(), new ClosingRow(1, true, unit.now(), unit.who().person())));
+    assertThat(unit.casework().partnerships().standing(unit.who("una"))).isPresent();
+
+    unit.says(
+        new Command.EndAppointment(
+            appointment.id(),
+            Optional.empty(),
+            Happening.AppointmentEnded.Because.LEFT,
+            Optional.empty()));
+    assertThat(unit.casework().partnerships().standing(unit.who("una"))).isEmpty();
+    long end = db.get(tx -> tx.journals().of(db.here(), Ids.ofPartnership(db.here()))).size();
+    for (Command.OnPeople givesAccess :
+        List.of(
+            new Command.WithdrawAppointment(end, "A mistake."),
+            holds(una.person(), LocalDate.of(2028, 3, 1), Optional.empty()))) {
+      assertThat(unit.casework().people().on(unit.who(), givesAccess, Terms.now()))
+          .isEqualTo(new Outcome.Refused<>(List.of(Caller.CLOSED)));
+    }
+
+    done(unit.does(ended, new Command.LiftHold("It is over.")));
+    done(
+        unit.records(
+            ended, new Command.Erase(List.of(new Command.Erase.Answer(2, "name")), "Asked.")));
+    done(unit.does(ended, ERASE));
+    assertThat(unit.left("Quill")).isEmpty();
+    assertThat(unit.left("A fall")).isEmpty();
+  }
+
+  @Test
+  void has_no_personal_value_that_is_missing_from_the_lists_of_stored_data(TestStore db)
+      throws IOException {
+    left(db);
+    Decided decided = commentedOn(db);
+    Unit unit = Unit.on(db, "2026-02-02");
+    unit.attaches(new Where.AtMeeting("panel", decided.meeting()));
+    MinutesService minutes = unit.casework().minutes();
+    for (MinutesPart part :
+        minutes
+            .view(unit.who(), "panel", decided.meeting(), Optional.empty())
+            .orElseThrow()
+            .parts()) {
+      done(
+          minutes.on(
+              unit.who(),
+              "panel",
+              decided.meeting(),
+              new Command.WriteMinutes(part.id(), "Tea", part.mark()),
+              Terms.now()));
+    }
+    ErasureService erasure = unit.casework().erasure();
+    for (ErasureScope scope :
+        List.of(
+            new ErasureScope.Partnership(),
+            new ErasureScope.Meeting("panel", decided.meeting()),
+            new ErasureScope.Case(decided.reference()))) {
+      Set<String> all =
+          erasure.list(unit.who(), scope).orElseThrow().items().stream()
+              .map(StoredData.Item::id)
+              .collect(Collectors.toSet());
+      done(
+          erasure.erase(
+              unit.who(), scope, new Command.EraseItems(all, "Everything."), Terms.now()));
+    }
+    assertThat(unit.count("personal_value where content not like ?", "%Everything.%")).isZero();
+    assertThat(unit.left("Tea")).isEmpty();
+    assertThat(unit.files()).isZero();
   }
 }

@@ -1,26 +1,45 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
+import org.candour.casework.erasure.ErasureImpact;
+import org.candour.casework.erasure.ErasureScope;
+import org.candour.casework.erasure.ErasureService;
+import org.candour.casework.erasure.StoredData;
+import org.candour.casework.files.Attachments;
+import org.candour.casework.files.FileKeys;
+import org.candour.casework.files.SentFile;
+import org.candour.casework.files.Vault;
+import org.candour.casework.files.Where;
+import org.candour.casework.journal.Redactor;
+import org.candour.casework.request.Policies;
+import org.candour.casework.retention.RecordOf;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
 import org.candour.engine.progress.Due;
+import org.candour.journal.StepOf;
 import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.proof.Octets;
 import org.candour.time.Civil;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -64,6 +83,14 @@ class ReturnsTest {
                   reference,
                   new Command.TakePart(panel.who(person).person(), "police", contact),
                   Terms.now()));
+    }
+
+    ErasureImpact preview(Command.Erase command) {
+      return panel
+          .casework()
+          .erasure()
+          .preview(panel.who("manager"), new ErasureScope.Case(reference), command)
+          .orElseThrow();
     }
 
     Optional<ReturnView> seenBy(String person) {
@@ -197,18 +224,118 @@ class ReturnsTest {
     assertEquals(1, sent.saved().size());
   }
 
+  private static final Command.Erase ERASE_SUMMARY =
+      new Command.Erase(
+          List.of(new Command.Erase.Answer(3, "summary")), "The family asked for it.");
+
   @Test
-  void is_erased_with_what_is_erased_of_its_case(TestStore db) {
+  void is_kept_as_a_draft_when_another_answer_is_erased(TestStore db) {
     Asked asked = Asked.on(db);
-    done(asked.writes("officer", "Alex fell.", 0));
+    done(asked.writes("officer", "Alex had a fallen tree in the garden.", 0));
+    assertThat(asked.preview(ERASE_SUMMARY).draftReturns())
+        .isEqualTo(new ErasureImpact.Drafts(0, 0, 1));
+    asked.panel().onCase("manager", asked.reference(), ERASE_SUMMARY);
+    assertThat(asked.textsFor("officer")).containsExactly("Alex had a fallen tree in the garden.");
+  }
+
+  @Test
+  void loses_only_the_quoted_text_as_the_preview_says(TestStore db) {
+    Asked asked = Asked.on(db);
+    done(asked.writes("officer", "We were told: a FALL. We visited.", 0));
+    assertThat(asked.preview(ERASE_SUMMARY).draftReturns())
+        .isEqualTo(new ErasureImpact.Drafts(0, 1, 0));
+    asked.panel().onCase("manager", asked.reference(), ERASE_SUMMARY);
+    assertThat(asked.textsFor("officer"))
+        .containsExactly("We were told: " + Redactor.MARKER + " We visited.");
+    assertThat(asked.writes("officer", "We were told: a fall.", 1))
+        .as("a form opened before the erasure")
+        .isInstanceOf(Outcome.Changed.class);
+  }
+
+  @Test
+  void loses_a_draft_answer_that_is_a_copy_of_its_erased_return(TestStore db) {
+    Asked asked = Asked.on(db);
+    done(asked.writes("officer", "Alex", 0));
+    done(asked.sends("officer", "return", Map.of("note", 1)));
+    long sent =
+        db.get(
+                tx ->
+                    tx.journals()
+                        .of(
+                            db.here(),
+                            tx.cases()
+                                .byReference(db.here(), asked.reference())
+                                .orElseThrow()
+                                .id()))
+            .size();
+    done(asked.takesBack("officer"));
+    assertThat(asked.textsFor("officer")).containsExactly("Alex");
     asked
         .panel()
         .onCase(
             "manager",
             asked.reference(),
-            new Command.Erase(
-                List.of(new Command.Erase.Answer(3, "summary")), "The family asked for it."));
-    assertEquals(List.of(), asked.seenBy("officer").orElseThrow().saved());
+            new Command.Erase(List.of(new Command.Erase.Answer(sent, "note")), "Wrong family."));
+    assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
+  }
+
+  @Test
+  void is_erased_unseen_by_the_business_unit_with_its_file_unless_on_hold(TestStore db)
+      throws IOException {
+    Asked asked = Asked.on(db);
+    done(asked.writes("officer", "About the Quill family.", 0));
+    Panel panel = asked.panel();
+    Vault vault = Vault.of(new FileKeys(Octets.of(new byte[32])));
+    Attachments files =
+        new Attachments(db.store(), new Policies(new InventedTexts()), panel::now, vault);
+    Where where =
+        new Where.InCase(
+            asked.reference(),
+            Optional.of(new StepOf("review-1", "returns")),
+            Optional.of("police"));
+    SentFile file =
+        new SentFile(
+            "Quill.txt", new ByteArrayInputStream("A note.".getBytes(StandardCharsets.UTF_8)));
+    String fileId = done(files.attach(panel.who("officer"), where, file, Terms.now())).id();
+    ErasureService erasure = panel.casework().erasure();
+    ErasureScope scope = new ErasureScope.Case(asked.reference());
+    Who unit = panel.who("manager");
+
+    assertThat(erasure.list(panel.who("officer"), scope)).isEmpty();
+    StoredData stored = erasure.list(unit, scope).orElseThrow();
+    assertThat(stored.toString()).doesNotContain("Quill");
+    Set<String> hidden =
+        stored.items().stream()
+            .filter(StoredData.Item::hidden)
+            .map(StoredData.Item::id)
+            .collect(Collectors.toSet());
+    assertThat(hidden).hasSize(2);
+    Command.EraseItems erase = new Command.EraseItems(hidden, "Wrong family.");
+    assertThat(erasure.erase(panel.who("officer"), scope, erase, Terms.now()))
+        .isInstanceOf(Outcome.NotFound.class);
+
+    RecordOf record = new RecordOf.Case(asked.reference());
+    done(
+        panel
+            .casework()
+            .retention()
+            .on(unit, record, new Command.PlaceHold("An inquest."), Terms.now()));
+    Command.EraseItems draftOnly =
+        new Command.EraseItems(Set.of("return.review-1.returns.police"), "Wrong family.");
+    assertThat(erasure.erase(unit, scope, draftOnly, Terms.now()))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(asked.textsFor("officer")).containsExactly("About the Quill family.");
+    done(
+        panel
+            .casework()
+            .retention()
+            .on(unit, record, new Command.LiftHold("It is over."), Terms.now()));
+
+    assertThat(done(erasure.erase(unit, scope, erase, Terms.now())).items())
+        .extracting(StoredData.Item::id)
+        .doesNotContainAnyElementsOf(hidden);
+    assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
+    assertThat(files.open(panel.who("officer"), where, fileId)).isEmpty();
   }
 
   @Test

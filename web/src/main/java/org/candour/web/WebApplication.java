@@ -34,7 +34,10 @@ import org.candour.web.cases.steps.CaseDutyController;
 import org.candour.web.cases.steps.FactsController;
 import org.candour.web.cases.steps.RecordedController;
 import org.candour.web.cases.steps.StepController;
+import org.candour.web.erasure.CaseDataController;
 import org.candour.web.erasure.ErasureController;
+import org.candour.web.erasure.MeetingDataController;
+import org.candour.web.erasure.PartnershipDataController;
 import org.candour.web.files.CaseFileTransfer;
 import org.candour.web.files.CaseFilesController;
 import org.candour.web.files.MeetingFileErasureController;
@@ -234,6 +237,9 @@ public class WebApplication extends Application {
         RetentionListController.class,
         SubjectAccessController.class,
         BundleDownload.class,
+        CaseDataController.class,
+        MeetingDataController.class,
+        PartnershipDataController.class,
         CaseRetentionController.class,
         MeetingRetentionController.class,
         PersonRetentionController.class,

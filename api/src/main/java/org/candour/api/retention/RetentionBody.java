@@ -20,6 +20,7 @@ public record RetentionBody(
     Optional<String> holdReason,
     int answers,
     int files,
+    Optional<StoredDataResponse.ImpactResponse> impact,
     List<ReasonBody> against)
     implements JsonBody {
 
@@ -73,6 +74,7 @@ public record RetentionBody(
         view.hold().map(RetentionView.Hold::reason),
         view.answers(),
         view.files(),
+        view.impact().map(StoredDataResponse.ImpactResponse::of),
         ReasonBody.all(view.against()));
   }
 }

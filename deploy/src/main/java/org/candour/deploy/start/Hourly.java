@@ -17,7 +17,8 @@ import org.eclipse.microprofile.config.Config;
 /**
  * What is done every hour, on one node at a time: what comes round outside any one review is
  * derived anew, so that the work list knows what a day that ended has made due; the notes that
- * people kept for themselves go once they have left; and what went out long ago is forgotten.
+ * people kept for themselves go once they have left; outstanding erasures are completed; and what
+ * went out long ago is forgotten.
  */
 @ApplicationScoped
 public class Hourly {
@@ -73,6 +74,7 @@ public class Hourly {
   /** One partnership that fails keeps no other from its turn. */
   private void derive(PartnershipId partnership) {
     try {
+      casework.erasureCleanup().run(partnership);
       round.derive(partnership);
       casework.notes().forgetOfThoseWhoLeft(partnership);
       casework.mail().forget(partnership, kept);

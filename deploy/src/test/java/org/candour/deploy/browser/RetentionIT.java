@@ -1,16 +1,27 @@
 package org.candour.deploy.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.journal.Redactor;
+import org.candour.deploy.api.Client;
+import org.candour.deploy.api.Schemas;
+import org.candour.deploy.launch.FrontDoor;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** No shipped policy says how long records are kept, so it is said in a draft and tried. */
 @DisplayName("On the pages a case that is past its time")
 class RetentionIT extends BrowserTest {
+  private static final String MK = "/partnerships/mk-together";
   private static final Map<String, String> FACTS =
       Map.of(
           "child-name", "Child Hornbeam",
@@ -118,5 +129,106 @@ class RetentionIT extends BrowserTest {
     real.press("Close the sandbox");
     real.open("/policy/draft");
     real.press("Set it aside");
+  }
+
+  private static Client api(String person) throws IOException, InterruptedException {
+    String token =
+        FrontDoor.of(HttpClient.newHttpClient(), address())
+            .token(new FrontDoor.Person("mk-together", person));
+    Client anonymous =
+        new Client(address().resolve("/api"), Optional.empty(), new Schemas("components: {}"));
+    String description =
+        anonymous.send(anonymous.request("/openapi").GET()).must(200).whole().body();
+    return new Client(address().resolve("/api"), Optional.of(token), new Schemas(description));
+  }
+
+  /** Refers a case and asks the hospital for a return. Returns the reference. */
+  private static String askHospital(Client unit) {
+    String referral =
+        """
+   {'type': 'child-rapid-review', 'agency': 'mkcc', 'answers': {'reason': 'Injured at home.'},
+    'facts': {'subject': 'child', 'subject-name': 'Child Rowan', 'born': '2020-01-01',
+     'incident-on': 'DAY', 'died': false, 'seriously-harmed': true, 'abuse': 'known',
+     'threshold-disputed': false, 'other-threshold-disputed': false}}"""
+            .replace("DAY", Visitor.weekdaysAgo(2).toString());
+    String reference =
+        unit.post(MK + "/cases", referral).must(201).body().path("reference").asText();
+    for (String entry :
+        List.of(
+            "'do': 'do-step', 'step': 'threshold-agreement', 'answer': 'strategy-meeting'",
+            "'do': 'do-step', 'step': 'begin'",
+            "'do': 'ask-agencies', 'step': 'agency-information', 'agencies': ['mkuh'], 'contacts': [{'agency': 'mkuh', 'person': 'priya-nair'}]")) {
+      unit.post(MK + "/cases/" + reference + "/entries", "{'review': 'review-1', " + entry + "}")
+          .must(200);
+    }
+    return reference;
+  }
+
+  @Test
+  void loses_the_file_of_an_unsent_return_unseen_and_says_what_else_will_go()
+      throws IOException, InterruptedException {
+    Client unit = api("grace-adeyemi");
+    Client hospital = api("priya-nair");
+    String reference = askHospital(unit);
+    String caseUrl = MK + "/cases/" + reference;
+    String draft = caseUrl + "/reviews/review-1/steps/agency-information/returns/mkuh";
+    hospital
+        .post(
+            draft,
+            "{'do': 'save-return', 'answers': {'what-is-known': 'Injured at home. Seen twice.'}}")
+        .must(200);
+    hospital
+        .send(
+            hospital
+                .request(
+                    caseUrl
+                        + "/files?name=Quill.txt&review=review-1&step=agency-information&agency=mkuh")
+                .header("Content-Type", "application/octet-stream")
+                .POST(HttpRequest.BodyPublishers.ofString("Notes.")))
+        .must(201);
+
+    Page page = page();
+    Visitor visitor = new Visitor(page, "mk-together");
+    visitor.becomes("Grace Adeyemi");
+    visitor.open("/cases/" + reference + "/history/3/erase");
+    page.locator("#value").check(new Locator.CheckOptions().setForce(true));
+    visitor.answer("reason", "The family asked.");
+    visitor.press("Continue");
+    visitor.says("will be removed from 1 draft return");
+    screenshot(page, "erasure-impact");
+
+    visitor.open("/cases/" + reference + "/retention");
+    page.locator("a:has-text('A file that you cannot see')").click();
+    assertThat(page.content()).doesNotContain("Quill");
+    assertNoBarriers(page);
+    page.locator("#items").check(new Locator.CheckOptions().setForce(true));
+    visitor.answer("reason", "It is about another family.");
+    visitor.press("Continue");
+    visitor.says("What will be kept");
+    assertNoBarriers(page);
+    page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
+    visitor.press("Erase these items");
+    visitor.says("have been erased for good");
+    screenshot(page, "erasure-stored-data");
+    assertThat(hospital.get(caseUrl + "/files").must(200).body().toString())
+        .doesNotContain("Quill");
+    assertThat(hospital.get(draft).body().toString()).contains("Injured at home. Seen twice.");
+
+    String stored = MK + "/erasure/cases/" + reference;
+    String item = "return.review-1.agency-information.mkuh";
+    hospital.get(stored).must(404);
+    unit.get(stored + "?items=unknown").must(400);
+    assertThat(
+            unit.get(stored + "?items=" + item, "StoredData")
+                .body()
+                .at("/impact/draftReturns/kept")
+                .asInt(-1))
+        .isZero();
+    String erase = "{'items': ['" + item + "'], 'reason': 'Asked.', 'confirm': 'cannot be undone'}";
+    unit.post(stored, erase).must(200);
+    unit.post(stored, erase).must(422);
+    assertThat(hospital.get(draft).body().toString())
+        .contains(Redactor.MARKER)
+        .doesNotContain("Seen twice");
   }
 }

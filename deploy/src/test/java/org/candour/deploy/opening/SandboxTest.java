@@ -1,18 +1,24 @@
 package org.candour.deploy.opening;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.casework.Casework;
+import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.command.Terms;
@@ -23,14 +29,20 @@ import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.Lists;
 import org.candour.casework.request.Policies;
+import org.candour.casework.retention.RecordOf;
 import org.candour.casework.store.opening.ClosingRow;
 import org.candour.casework.store.opening.GoesBy;
 import org.candour.casework.store.opening.SandboxRow;
 import org.candour.criteria.Value;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.journal.Basis;
 import org.candour.operating.sandbox.SandboxState;
 import org.candour.operating.sandbox.Sandboxing;
+import org.candour.persistence.RecordCheck;
+import org.candour.persistence.sql.Sql;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
+import org.candour.time.At;
 import org.candour.time.Civil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -247,5 +259,86 @@ class SandboxTest {
     assertEquals(Optional.empty(), sandboxing().of(hannah.who().partnership()));
     assertFalse(sandboxing().close(hannah), "there is none to close");
     assertNotEquals(sandbox, done(sandboxing().begin(hannah)));
+  }
+
+  /** Opens a sandbox, and refers a case that holds the name, with a private note on it. */
+  private static PartnershipId withCaseAbout(String name) {
+    PartnershipId sandbox = done(sandboxing().begin(hannah("kent")));
+    Who manager = new Who(sandbox, new PersonId("partnership-manager"));
+    Command.Refer referral =
+        new Command.Refer(
+            "rapid-review",
+            "county-council",
+            Map.of("panel-notified", new Value.YesNo(true)),
+            Map.of(
+                "national-reference",
+                new Value.Text("N-1"),
+                "initial-assessment",
+                new Value.Text(name)));
+    Terms reported =
+        new Terms(
+            Basis.REPORT,
+            Optional.of(new At(NOW)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    String reference =
+        ((Outcome.Done<CaseView>) own.at(NOW).cases().refer(manager, referral, reported))
+            .now()
+            .reference();
+    assertThat(
+            own.at(NOW)
+                .notes()
+                .keep(manager, reference, "note", "Ring Ida.", Optional.empty(), false))
+        .isPresent();
+    own.at(NOW)
+        .retention()
+        .on(manager, new RecordOf.Case(reference), new Command.PlaceHold("Practice."), Terms.now());
+    return sandbox;
+  }
+
+  private static <T> T withSql(Function<Sql, T> query) {
+    DatabaseLogin login = own.database().runtime();
+    try (Connection connection =
+        DriverManager.getConnection(login.url(), login.user(), login.password())) {
+      return query.apply(new Sql(connection));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static int personalRows(PartnershipId sandbox) {
+    String query =
+        "select (select count(*) from personal_value where partnership = ? and content is not null)"
+            + " + (select count(*) from own_note where partnership = ?)"
+            + " + (select count(*) from person where partnership = ? and name <> 'Name erased')";
+    List<Object> tenant = List.of(sandbox.value(), sandbox.value(), sandbox.value());
+    return withSql(sql -> sql.query(query, row -> row.getInt(1), tenant)).get(0);
+  }
+
+  @Test
+  void loses_its_personal_data_when_it_is_closed_and_so_do_earlier_ones() {
+    PartnershipId kent = new PartnershipId("kent");
+    List<PartnershipId> sandboxes = List.of(withCaseAbout("Ida Quill"), withCaseAbout("Ada Quill"));
+    int real = personalRows(kent);
+    sandboxes.forEach(own.at(NOW).erasureCleanup()::run);
+    assertThat(sandboxes).as("while they are open").allMatch(sandbox -> personalRows(sandbox) > 0);
+
+    assertTrue(sandboxing().close(hannah("kent")));
+    for (PartnershipId sandbox : sandboxes) {
+      assertThat(personalRows(sandbox)).isZero();
+      assertThat(withSql(sql -> RecordCheck.check(sql, sandbox, own.headsFolder())).faults())
+          .isEmpty();
+    }
+    assertThat(personalRows(kent)).isPositive().isEqualTo(real);
+  }
+
+  @Test
+  void that_an_earlier_release_closed_is_erased_by_the_cleanup() {
+    PartnershipId sandbox = withCaseAbout("Ida Quill");
+    own.store().inTransaction(tx -> tx.sandboxes().close(new PartnershipId("kent")));
+    assertThat(personalRows(sandbox)).isPositive();
+    own.at(NOW).erasureCleanup().run(sandbox);
+    assertThat(personalRows(sandbox)).isZero();
   }
 }

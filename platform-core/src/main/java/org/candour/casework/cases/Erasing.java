@@ -35,7 +35,8 @@ record Erasing(CaseEntries cases) {
         .change()
         .writer()
         .append(row.id(), entries, journal.head(), cases.change().caller().framework());
-    new ErasedValues(p, cases.change().tx()).remove(row.id(), what, cases.change().now());
+    new ErasedValues(p, cases.change().tx())
+        .remove(row.id(), journal.entries(), what, cases.change().now());
     CaseEntries.Grown left = left(row);
     cases.tellPrograms(row.id(), left.entries(), left.assessment(), entries);
     return left;

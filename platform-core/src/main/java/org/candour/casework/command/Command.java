@@ -239,6 +239,13 @@ public sealed interface Command {
     public record Answer(long place, String field) {}
   }
 
+  /**
+   * Erase stored items, including drafts and answers that the caller cannot read.
+   *
+   * @param items ids from the list of what is stored
+   */
+  record EraseItems(Set<String> items, String reason) implements Command {}
+
   /** A command about how long a case or a meeting is kept. */
   sealed interface OnRetention extends Command {}
 

@@ -244,6 +244,7 @@ public final class StoredNames {
     name(Command.PlaceHold.class, "PlaceHold", "reason");
     name(Command.LiftHold.class, "LiftHold", "reason");
     name(Command.EraseRecord.class, "EraseRecord", "");
+    name(Command.EraseItems.class, "EraseItems", "items reason");
     name(Command.DoDuty.class, "DoDuty", "duty note");
     name(Command.TakeBackDuty.class, "TakeBackDuty", "duty place");
     name(Command.DrawSample.class, "DrawSample", "frame size seed");

@@ -60,29 +60,40 @@ public record ErasedValues(PartnershipId p, Store.Tx tx) {
         value.map(v -> v instanceof Value.Personal personal ? personal.id() : "").orElse(""));
   }
 
-  /** The same of several happenings. Copies go even where no value was left. */
-  public void remove(String subject, List<Happening> what, Instant now) {
-    remove(
-        subject,
-        new ValuesErased(
-            what.stream()
-                .flatMap(
-                    one -> one instanceof ValuesErased it ? it.erased().stream() : Stream.empty())
-                .toList(),
-            Map.of()),
-        now);
-  }
-
-  /** Removes what was admitted to be erased. */
-  public void remove(String subject, ValuesErased what, Instant now) {
-    for (Erasure one : what.erased()) {
-      if (!tx.journals().erase(p, subject, one.value(), now)) {
+  /**
+   * Removes the values that these events erase, and their copies. Erasing a whole case deletes its
+   * drafts; erasing single values only redacts them.
+   *
+   * @param journal the entries as they were before the erasure
+   */
+  public void remove(String subject, List<Entry> journal, List<Happening> events, Instant now) {
+    List<Erasure> values =
+        events.stream()
+            .flatMap(
+                event ->
+                    event instanceof ValuesErased erasure
+                        ? erasure.erased().stream()
+                        : Stream.empty())
+            .toList();
+    if (events.stream().anyMatch(ErasedValues::endsCase)) {
+      tx.erasures().deleteDrafts(p, subject);
+    } else {
+      new DraftRedaction(p, tx, subject, journal, values).apply();
+    }
+    for (Erasure value : values) {
+      if (!tx.journals().erase(p, subject, value.value(), now)) {
         throw new IllegalStateException("what was to be erased was not there");
       }
-      if (one.field().equals(AttachedFile.HASH)) {
-        tx.files().forget(p, subject, one.place());
+      if (value.field().equals(AttachedFile.HASH)) {
+        tx.files().forget(p, subject, value.place());
       }
     }
     tx.journals().forgetCopies(p, subject);
+  }
+
+  private static boolean endsCase(Happening event) {
+    return event instanceof Happening.RetentionEnded ended
+        && ended.meeting().isEmpty()
+        && ended.person().isEmpty();
   }
 }

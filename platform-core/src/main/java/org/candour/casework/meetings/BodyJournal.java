@@ -26,4 +26,10 @@ public record BodyJournal(Change change, String body) {
     MeetingEntries entries = new MeetingEntries(new CaseEntries(change), body);
     entries.erase(entries.journal(), what);
   }
+
+  /** Erases single values. A value about a case needs access to that case, and no hold on it. */
+  public void eraseValues(Happening.ValuesErased erasure) {
+    MeetingEntries entries = new MeetingEntries(new CaseEntries(change), body);
+    entries.eraseValues(entries.journal(), erasure);
+  }
 }

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.candour.body.Mode;
 import org.candour.casework.cases.CaseEntries;
 import org.candour.casework.command.Command;
@@ -27,10 +25,9 @@ import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStanding;
 import org.candour.engine.meetings.MeetingStanding.ItemStanding;
+import org.candour.engine.retention.MeetingRecords;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
-import org.candour.journal.Happening.Erasure;
-import org.candour.journal.Happening.ItemListed;
 import org.candour.journal.Happening.ValuesErased;
 import org.candour.journal.Subject;
 import org.candour.proof.Octets;
@@ -107,13 +104,14 @@ record MeetingEntries(CaseEntries cases, String body) {
 
   /** Erases what the engine admits: the body's journal, read again. */
   PartnershipData.Journal erase(PartnershipData.Journal journal, Command.Erase it) {
-    ValuesErased what = ErasedValues.what(it, journal.entries());
-    Set<String> fields = what.erased().stream().map(Erasure::field).collect(Collectors.toSet());
-    for (Entry entry : journal.entries()) {
-      if (entry.what() instanceof ItemListed item && fields.contains(item.item())) {
-        mayLoseNotes(item.caseId());
-      }
-    }
+    return eraseValues(journal, ErasedValues.what(it, journal.entries()));
+  }
+
+  PartnershipData.Journal eraseValues(PartnershipData.Journal journal, ValuesErased what) {
+    what.erased().stream()
+        .flatMap(value -> MeetingRecords.casesOf(value, journal.entries()).stream())
+        .distinct()
+        .forEach(this::mayLoseNotes);
     return erase(journal, List.of(what));
   }
 
@@ -129,29 +127,13 @@ record MeetingEntries(CaseEntries cases, String body) {
   }
 
   PartnershipData.Journal erase(PartnershipData.Journal journal, List<Happening> what) {
-    for (Happening one : what) {
-      if (one instanceof ValuesErased it) {
-        forgetDrafts(it, journal);
-      }
-    }
+
     append(
         journal,
         Change.admitted(
             Engine.admit(bodyFile(journal, Optional.empty()), change().proposal(what))));
-    new ErasedValues(partnership(), tx()).remove(subject(), what, now());
+    new ErasedValues(partnership(), tx()).remove(subject(), journal.entries(), what, now());
     return journal();
-  }
-
-  /** What is erased of minutes is not sent again with those that are being written. */
-  private void forgetDrafts(ValuesErased what, PartnershipData.Journal journal) {
-    for (Erasure one : what.erased()) {
-      journal.entries().stream()
-          .filter(entry -> entry.place() == one.place())
-          .map(Entry::what)
-          .filter(Happening.MinutesSent.class::isInstance)
-          .map(sent -> ((Happening.MinutesSent) sent).meeting())
-          .forEach(meeting -> tx().minutes().remove(partnership(), body, meeting, one.field()));
-    }
   }
 
   Grown on(String meeting, PartnershipData.Journal journal, Command.OnMeeting command) {

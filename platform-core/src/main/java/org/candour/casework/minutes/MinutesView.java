@@ -83,10 +83,7 @@ public record MinutesView(
 
   /** Whether whoever looks may erase something that was written in them. */
   public boolean erases() {
-    return caller.runs()
-        && !caller.closed()
-        && sent.isPresent()
-        && parts.stream().anyMatch(MinutesPart::kept);
+    return caller.runs() && sent.isPresent() && parts.stream().anyMatch(MinutesPart::kept);
   }
 
   /** A part by its id. */

@@ -178,12 +178,22 @@ record MinutesViews(Request request, String body, String meeting) {
         confirmed,
         state,
         sent.map(its -> sending(its, today)),
-        back.map(Said::reason).orElse(""),
+        back.map(answer -> comment(answer, today)).orElse(""),
         parts,
-        version == 0 ? 0 : leftOut(today, parts),
+        version == 0 ? 0 : leftOut(today, parts.stream().map(MinutesPart::id).toList()),
         writes,
         isMine(sent, state),
         writes ? chairs(today) : List.of());
+  }
+
+  /** A comment can be about any case on the agenda, so reading it needs access to all of them. */
+  private String comment(Said answer, RecordedMinutes today) {
+    if (answer.reason().isEmpty()) {
+      return "The chair’s comment has been erased.";
+    }
+    return leftOut(today, today.parts().stream().map(RecordedMinutes.Part::id).toList()) == 0
+        ? answer.reason()
+        : "You cannot see the chair’s comment because it may be about a case that you cannot see.";
   }
 
   private boolean isMine(Optional<Sent> sent, State state) {
@@ -191,11 +201,9 @@ record MinutesViews(Request request, String body, String meeting) {
         && sent.filter(its -> its.chair().equals(request.person())).isPresent();
   }
 
-  private static int leftOut(RecordedMinutes today, List<MinutesPart> parts) {
+  private static int leftOut(RecordedMinutes today, List<String> parts) {
     return (int)
-        today.meeting().items().stream()
-            .filter(item -> parts.stream().noneMatch(part -> part.id().equals(item.item())))
-            .count();
+        today.meeting().items().stream().filter(item -> !parts.contains(item.item())).count();
   }
 
   private static MinutesView.Sending sending(Sent sent, RecordedMinutes today) {

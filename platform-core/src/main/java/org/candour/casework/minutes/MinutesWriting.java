@@ -18,11 +18,14 @@ import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.criteria.Value;
 import org.candour.engine.meetings.MinutesStanding.Sent;
+import org.candour.engine.retention.RetentionStanding;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.journal.Entry;
+import org.candour.journal.Happening;
 import org.candour.journal.Happening.MinutesAnswered;
 import org.candour.journal.Happening.MinutesSent;
+import org.candour.journal.Subject;
 import org.candour.proof.Octets;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
@@ -76,6 +79,7 @@ record MinutesWriting(Change change, String body, String meeting) {
             wrong -> {
               throw refused(wrong);
             });
+    refuseIfCaseErased(part.id());
     if (!part.mark().equals(it.seen())) {
       throw new Undone(new Outcome.Changed<>(view));
     }
@@ -92,6 +96,21 @@ record MinutesWriting(Change change, String body, String meeting) {
             Octets.utf8(it.text().strip()));
     if (!change.tx().minutes().put(change.partnership(), row)) {
       throw new LostRace("this part of the minutes", new IllegalStateException("written before"));
+    }
+  }
+
+  /** Retention has finished with an erased case, so it would never reach a new note about it. */
+  private void refuseIfCaseErased(String part) {
+    for (Entry entry : change.data().journal(Subject.ofBody(body), subject()).entries()) {
+      if (entry.what() instanceof Happening.ItemListed item
+          && item.item().equals(part)
+          && RetentionStanding.ended(
+                  change.data().caseFile(item.caseId(), change.now()).journal().entries())
+              .isPresent()) {
+        throw refused(
+            Reason.integrity(
+                "part", "This case has been erased, so you cannot add notes about it."));
+      }
     }
   }
 

@@ -90,7 +90,7 @@ public record NoteService(QueryRunner queries) {
               before.size() < MOST || before.stream().anyMatch(note -> note.id().equals(id));
           boolean erased =
               opened.journal().entries().stream().anyMatch(e -> e.what() instanceof RetentionEnded);
-          if (request.caller().closed()
+          if ((request.caller().closed() && !text.isBlank())
               || erased
               || !opened.undeclared().isEmpty()
               || !room

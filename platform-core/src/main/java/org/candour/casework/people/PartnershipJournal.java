@@ -90,7 +90,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   public PartnershipData.Journal erase(
       PartnershipData.Journal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
-    new ErasedValues(p, tx).remove(Ids.ofPartnership(p), proposal.what(), now);
+    new ErasedValues(p, tx).remove(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
     return derived(journal, journal());
   }
 

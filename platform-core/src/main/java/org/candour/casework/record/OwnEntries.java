@@ -38,8 +38,8 @@ import org.candour.time.At;
 import org.candour.time.Civil;
 
 /**
- * What the service itself writes into the record after its database was restored. No rule judges
- * it: the first is so, and whoever erased the second was judged then.
+ * Entries that the service writes itself: that its database was restored, and erasures that
+ * complete a user's earlier decision. They are not validated, because that decision already was.
  */
 record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
   private static final String AGAIN =
@@ -75,6 +75,11 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
 
   /** Erases those of these values that are there. True when there were any. */
   boolean eraseAgain(String id, Set<String> values) {
+    return erase(id, values, Map.of("reason", new Value.Text(AGAIN)));
+  }
+
+  /** The same with another reason, or with none. */
+  boolean erase(String id, Set<String> values, Map<String, Value> reason) {
     List<StoredEntry> stored = tx.journals().newest(p, id, 1, 0);
     if (stored.isEmpty()) {
       return false; // it began after the backup
@@ -87,16 +92,14 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
     if (there.isEmpty()) {
       return false;
     }
-    ValuesErased what = new ValuesErased(there, Map.of("reason", new Value.Text(AGAIN)));
+    ValuesErased what = new ValuesErased(there, reason);
     boolean whole = subject.kind() == Subject.Kind.CASE && wasPastItsTime(id, before, values);
-    append(
-        subject,
-        id,
-        before,
+    List<Happening> events =
         whole
             ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
-            : List.of(what));
-    new ErasedValues(p, tx).remove(id, what, now);
+            : List.of(what);
+    append(subject, id, before, events);
+    new ErasedValues(p, tx).remove(id, before.entries(), events, now);
     if (subject.kind() == Subject.Kind.CASE) {
       derive(id, data.journal(subject, id));
       if (whole) {

@@ -38,6 +38,7 @@ final class Wanted {
           Map.entry("PlaceHold", "Put a hold on a record"),
           Map.entry("LiftHold", "Lift the hold on a record"),
           Map.entry("EraseRecord", "Erase a record as past its time"),
+          Map.entry("EraseItems", "Erase stored data"),
           Map.entry("NoteScrutiny", "Add a note of the scrutineer"),
           Map.entry("AnswerChallenge", "Answer a note of the scrutineer"),
           Map.entry("AnswerRecord", "Answer what was recorded of them"),

@@ -31,7 +31,9 @@ public record Caller(
   /** What whoever wants to write in a partnership that is closed is told. */
   public static final Reason CLOSED =
       Reason.authority("This partnership is closed. You can read everything, and add nothing.")
-          .toMend("Whoever runs the service can open it again.");
+          .toMend(
+              "You can still end appointments and access, and erase data. For anything else, ask the"
+                  + " operator to reopen it.");
 
   /** In a partnership that is open. */
   public Caller(

@@ -144,7 +144,7 @@ public final class CommandRunner {
     Caller caller =
         Caller.of(who, data, now)
             .orElseThrow(() -> new Undone(new Outcome.NotFound<T>("partnership")));
-    if (data.closed()) {
+    if (data.closed() && !ClosedPartnershipPolicy.allows(command, who.partnership(), data)) {
       throw new Undone(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
     }
     Written<T> written = carryOut(new Request(caller, data, tx, now), terms, subject, work);

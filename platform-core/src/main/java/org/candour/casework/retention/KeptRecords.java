@@ -3,14 +3,13 @@ package org.candour.casework.retention;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.Body;
 import org.candour.casework.command.Terms;
+import org.candour.casework.erasure.ErasureImpact;
 import org.candour.casework.people.PartnershipJournal;
 import org.candour.casework.request.Change;
 import org.candour.casework.request.PartnershipData;
@@ -114,27 +113,32 @@ record KeptRecords(Request request) {
 
   /** Meeting by meeting, in the order in which journals are written in. */
   List<Notes> notes(CaseRow row) {
-    Map<RecordOf.Meeting, Set<String>> items = new LinkedHashMap<>();
-    request.tx().meetings().ofCase(request.partnership(), row.id()).stream()
+    return request.tx().meetings().ofCase(request.partnership(), row.id()).stream()
         .map(MeetingOfCase::item)
         .sorted(Comparator.comparing(item -> Ids.ofBody(item.body())))
-        .forEach(
-            item ->
-                items
-                    .computeIfAbsent(
-                        new RecordOf.Meeting(item.body(), item.meeting()), of -> new HashSet<>())
-                    .add(item.item()));
-    return items.entrySet().stream()
-        .flatMap(one -> notes(one.getKey(), one.getValue()).stream())
+        .map(item -> new RecordOf.Meeting(item.body(), item.meeting()))
+        .distinct()
+        .flatMap(meeting -> notes(meeting, row.id()).stream())
         .toList();
   }
 
-  private Optional<Notes> notes(RecordOf.Meeting of, Set<String> items) {
+  /** A comment that also belongs to a case on hold stays, and goes with that case instead. */
+  private boolean goesWith(String caseId, Set<String> cases) {
+    return cases.contains(caseId)
+        && cases.stream()
+            .filter(other -> !other.equals(caseId))
+            .allMatch(
+                other ->
+                    Engine.held(request.data().caseFile(other, request.now()).caseFile())
+                        .isEmpty());
+  }
+
+  private Optional<Notes> notes(RecordOf.Meeting of, String caseId) {
     List<Entry> entries = entries(of).orElse(List.of());
     List<Erasure> values =
         entries.stream()
             .flatMap(entry -> RetentionStanding.personal(entry).stream())
-            .filter(one -> items.contains(one.field()))
+            .filter(value -> goesWith(caseId, MeetingRecords.casesOf(value, entries)))
             .toList();
     RetentionStanding meeting = RetentionStanding.of(of.meeting(), entries, retention());
     Optional<Reason> held =
@@ -166,13 +170,17 @@ record KeptRecords(Request request) {
     RetentionStanding its = standing(opened);
     Row row = row(opened.row().reference(), its);
     if (!opened.undeclared().isEmpty()) {
-      return new RetentionView(row, Optional.empty(), 0, 0, opened.against());
+      return new RetentionView(row, Optional.empty(), 0, 0, Optional.empty(), opened.against());
     }
     List<Notes> notes = notes(opened.row());
     List<Reason> against = against(Engine.admit(opened.caseFile(), proposal(its)));
     notes.forEach(one -> one.held().ifPresent(against::add));
     return view(
-        row, its, notes.stream().mapToInt(one -> one.erasure().erased().size()).sum(), against);
+        row,
+        its,
+        notes.stream().mapToInt(one -> one.erasure().erased().size()).sum(),
+        ErasureImpact.ofRecord(request, opened.row().id(), opened.journal().entries()),
+        against);
   }
 
   Optional<RetentionView> view(RecordOf.Meeting of) {
@@ -185,7 +193,12 @@ record KeptRecords(Request request) {
             entries -> {
               RetentionStanding its = RetentionStanding.of(of.meeting(), entries, retention());
               List<Reason> against = against(Engine.admit(body, proposal(its)));
-              return view(row(of, its), its, drafts(of, entries).size(), against);
+              return view(
+                  row(of, its),
+                  its,
+                  drafts(of, entries).size(),
+                  ErasureImpact.ofRecord(request, Ids.ofBody(of.body()), entries),
+                  against);
             });
   }
 
@@ -203,13 +216,17 @@ record KeptRecords(Request request) {
                     row(of, its),
                     its,
                     0,
+                    ErasureImpact.ofRecord(
+                        request, Ids.ofPartnership(request.partnership()), journal.entries()),
                     against(Engine.admit(file, proposal(its).notBefore(journal.entries())))));
   }
 
-  private RetentionView view(Row row, RetentionStanding its, int notes, List<Reason> against) {
+  private RetentionView view(
+      Row row, RetentionStanding its, int notes, ErasureImpact impact, List<Reason> against) {
     int files = count(its, AttachedFile.HASH);
     int answers = its.personal().size() - 2 * files + notes; // a file has a name and a hash
-    return new RetentionView(row, its.hold().map(this::hold), answers, files, against);
+    return new RetentionView(
+        row, its.hold().map(this::hold), answers, files, Optional.of(impact), against);
   }
 
   private RetentionView.Hold hold(Entry entry) {

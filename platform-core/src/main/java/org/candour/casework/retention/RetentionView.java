@@ -3,6 +3,7 @@ package org.candour.casework.retention;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.casework.erasure.ErasureImpact;
 import org.candour.engine.retention.RetentionStanding;
 import org.candour.pathway.Retention;
 import org.candour.rule.Reason;
@@ -14,10 +15,16 @@ import org.candour.rule.Rule;
  * @param hold the hold that stands
  * @param answers how many personal answers an erasure removes, those of minutes among them
  * @param files how many files it removes
+ * @param impact what else it deletes; empty until the caller has made their declarations
  * @param against every reason why it cannot be erased today
  */
 public record RetentionView(
-    Row row, Optional<Hold> hold, int answers, int files, List<Reason> against) {
+    Row row,
+    Optional<Hold> hold,
+    int answers,
+    int files,
+    Optional<ErasureImpact> impact,
+    List<Reason> against) {
 
   public RetentionView {
     against = List.copyOf(against);

@@ -142,6 +142,8 @@ public interface Store {
     ActionRows actions();
 
     MinutesRows minutes();
+
+    ErasureRepository erasures();
   }
 
   /** Who is recorded as having been at meetings, and has not said whether that is right. */
@@ -261,9 +263,8 @@ public interface Store {
     boolean erase(PartnershipId p, String subject, String value, Instant at);
 
     /**
-     * Removes whatever was copied from a case's personal values to elsewhere: replies to requests
-     * about it or about the meetings that had it on their agenda. Answers with how many rows that
-     * reached.
+     * Deletes the copies that any erasure in this journal invalidates: stored replies, saved forms
+     * and generated pack files. Returns the number of rows deleted.
      */
     int forgetCopies(PartnershipId p, String subject);
   }

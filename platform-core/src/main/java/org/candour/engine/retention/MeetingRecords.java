@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 import org.candour.journal.Happening.Arrived;
 import org.candour.journal.Happening.ChairTaken;
+import org.candour.journal.Happening.Erasure;
 import org.candour.journal.Happening.ItemListed;
 import org.candour.journal.Happening.MeetingCalled;
 import org.candour.journal.Happening.MeetingCalledOff;
@@ -48,6 +50,33 @@ public final class MeetingRecords {
     return entries.stream()
         .flatMap(e -> e.what() instanceof ItemListed it ? Stream.of(it.item()) : Stream.empty())
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * The cases that a value in a body's journal belongs to; none if it is the meeting's own.
+   *
+   * <p>A note in minutes belongs to the case of its agenda item. A comment on minutes can be about
+   * any item, so it belongs to every case on the agenda.
+   *
+   * @param entries the journal, or the entries of the value's meeting
+   */
+  public static Set<String> casesOf(Erasure value, List<Entry> entries) {
+    Happening event =
+        entries.stream()
+            .filter(entry -> entry.place() == value.place())
+            .map(Entry::what)
+            .findFirst()
+            .orElse(null);
+    Set<String> cases = new TreeSet<>();
+    for (Entry entry : entries) {
+      if (entry.what() instanceof ItemListed item
+          && ((event instanceof MinutesSent && item.item().equals(value.field()))
+              || (event instanceof MinutesAnswered comment
+                  && item.meeting().equals(comment.meeting())))) {
+        cases.add(item.caseId());
+      }
+    }
+    return cases;
   }
 
   private static Optional<String> meeting(Happening what) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.criteria.Value;
 import org.candour.engine.actions.ActionStanding;
@@ -66,10 +66,13 @@ public record RetentionStanding(
         end(journal, now),
         retention.ofCase(types),
         journal,
-        Set.of());
+        value -> true);
   }
 
-  /** Of a meeting, by {@link MeetingRecords its entries}. Notes about a case go with that case. */
+  /**
+   * Of a meeting, by {@link MeetingRecords its entries}. Notes and comments about a case go with
+   * that case.
+   */
   public static RetentionStanding of(String meeting, List<Entry> entries, Retention retention) {
     Optional<LocalDate> day = Optional.empty();
     for (Entry entry : entries) {
@@ -85,14 +88,14 @@ public record RetentionStanding(
         day,
         retention.meetings(),
         entries,
-        MeetingRecords.items(entries));
+        value -> MeetingRecords.casesOf(value, entries).isEmpty());
   }
 
   /** Of a person, by their entries in the journal of the partnership. */
   public static RetentionStanding of(
       PersonId person, Optional<LocalDate> lastDay, List<Entry> entries, Retention retention) {
     return of(
-        Optional.empty(), Optional.of(person), lastDay, retention.people(), entries, Set.of());
+        Optional.empty(), Optional.of(person), lastDay, retention.people(), entries, value -> true);
   }
 
   private static RetentionStanding of(
@@ -101,12 +104,11 @@ public record RetentionStanding(
       Optional<LocalDate> ended,
       Optional<KeptFor> keptFor,
       List<Entry> entries,
-      Set<String> ofOthers) {
+      Predicate<Erasure> belongsToRecord) {
     List<Erasure> personal = new ArrayList<>();
     Optional<LocalDate> erased = Optional.empty();
     for (Entry entry : entries) {
-      List<Erasure> its =
-          personal(entry).stream().filter(one -> !ofOthers.contains(one.field())).toList();
+      List<Erasure> its = personal(entry).stream().filter(belongsToRecord).toList();
       personal.addAll(its);
       if (entry.what() instanceof RetentionEnded) {
         erased = Optional.of(Civil.dayOf(entry.stamp().recorded()));
@@ -136,6 +138,11 @@ public record RetentionStanding(
       return it.erased().stream().findFirst().map(Erasure::place);
     }
     return what instanceof Corrected it ? Optional.of(it.place()) : Optional.empty();
+  }
+
+  /** The entry that erased a record at the end of its retention period, if there is one. */
+  public static Optional<Entry> ended(List<Entry> entries) {
+    return entries.stream().filter(entry -> entry.what() instanceof RetentionEnded).findFirst();
   }
 
   /** The hold that stands among the entries of one record. */

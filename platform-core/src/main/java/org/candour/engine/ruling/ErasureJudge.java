@@ -44,7 +44,7 @@ public final class ErasureJudge {
       judgement.against(
           Reason.input(REASON, "Give the reason for the erasure, and who asked for it."));
     }
-    if (it.erased().isEmpty()) {
+    if (it.erased().isEmpty() && !it.answers().containsKey(ValuesErased.DRAFTS)) {
       judgement.against(Reason.input("values", "Choose at least one answer to erase."));
     }
     Set<Erasure> seen = new HashSet<>();

@@ -164,9 +164,19 @@ public class Sandboxing {
     return sandbox;
   }
 
-  /** Lets nobody enter the sandboxes of a partnership any more. False where none is open. */
+  /**
+   * Closes every sandbox of a partnership and erases their personal data. False if none was open.
+   */
   public boolean close(Caller caller) {
-    return caller.runs() && store.untilDone(tx -> tx.sandboxes().close(caller.who().partnership()));
+    PartnershipId p = caller.who().partnership();
+    if (!caller.runs() || !store.untilDone(tx -> tx.sandboxes().close(p))) {
+      return false;
+    }
+    int newest = store.untilDone(tx -> tx.sandboxes().newest(p)).map(SandboxRow::number).orElse(0);
+    for (int number = 1; number <= newest; number++) {
+      casework.erasureCleanup().run(SandboxId.of(p, number));
+    }
+    return true;
   }
 
   /**

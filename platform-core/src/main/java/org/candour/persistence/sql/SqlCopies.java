@@ -1,6 +1,7 @@
 package org.candour.persistence.sql;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.candour.tenancy.PartnershipId;
@@ -19,6 +20,29 @@ public record SqlCopies(Sql sql) {
    * body, replies about any body's meetings and duties go: which of them speak of it is not kept.
    */
   public static final Map<String, String> REMOVE = remove();
+
+  /**
+   * By table: what deletes the unsent work on a case when the whole case is erased. Erasing single
+   * answers only redacts these rows.
+   */
+  public static final Map<String, String> DRAFTS =
+      Map.of(
+          "half_return", "delete from half_return where partnership = ? and subject = ?",
+          "return_word", "delete from return_word where partnership = ? and subject = ?",
+          "own_note", "delete from own_note where partnership = ? and subject = ?",
+          "minutes_text",
+              "delete from minutes_text where partnership = ? and part in (select i.item"
+                  + " from meeting_item i where i.partnership = minutes_text.partnership"
+                  + " and i.case_id = ?)");
+
+  /**
+   * The pack files that may repeat a journal's values. Takes the partnership twice, then the
+   * subject.
+   */
+  private static final String AFFECTED_PACKS =
+      " partnership = ? and pack in (select k.id from pack k join subject s"
+          + " on s.partnership = k.partnership and s.id = k.subject"
+          + " where k.partnership = ? and (s.id = ? or s.kind = 'body'))";
 
   /** Tables with room for text in which none of a case's answers ever stands, and why. */
   public static final Map<String, String> NONE =
@@ -56,20 +80,22 @@ public record SqlCopies(Sql sql) {
             + " and operation in ('DoDuty', 'TakeBackDuty', 'Erase')"
             + " and exists (select 1 from subject d where d.partnership = reply.partnership"
             + " and d.id = ? and d.kind = 'body')");
-    // what agencies have not sent yet may repeat what is erased
-    remove.put("half_return", "delete from half_return where partnership = ? and subject = ?");
-    remove.put("return_word", "delete from return_word where partnership = ? and subject = ?");
-    remove.put("own_note", "delete from own_note where partnership = ? and subject = ?");
-    // what is written of a case in minutes that are not sent may repeat it
-    remove.put(
-        "minutes_text",
-        "delete from minutes_text where partnership = ? and part in (select i.item"
-            + " from meeting_item i where i.partnership = minutes_text.partnership"
-            + " and i.case_id = ?)");
     // sealed with keys that only browsers have: which of them speak of the case cannot be told, so
     // all go
     remove.put("kept_form", "delete from kept_form where partnership = ?");
     return remove;
+  }
+
+  void deleteDrafts(PartnershipId p, String caseId) {
+    DRAFTS.values().forEach(statement -> sql.update(statement, told(statement, p, caseId)));
+  }
+
+  int countPacks(PartnershipId p, String subject) {
+    return sql.query(
+            "select count(*) from pack_copy where" + AFFECTED_PACKS,
+            row -> row.getInt(1),
+            List.of(p.value(), p.value(), subject))
+        .get(0);
   }
 
   int forget(PartnershipId p, String subject) {
@@ -85,20 +111,18 @@ public record SqlCopies(Sql sql) {
    * Which cases the packs of meetings speak of is not kept, so all of those go.
    */
   private int packs(PartnershipId p, String subject) {
-    String theirs =
-        " partnership = ? and pack in (select k.id from pack k join subject s"
-            + " on s.partnership = k.partnership and s.id = k.subject"
-            + " where k.partnership = ? and (s.id = ? or s.kind = 'body'))";
+
     sql.update(
         "update attached_file set sealed_key = null where partnership = ?"
             + " and id in (select file from pack_copy where"
-            + theirs
+            + AFFECTED_PACKS
             + ")",
         p.value(),
         p.value(),
         p.value(),
         subject);
-    return sql.update("delete from pack_copy where" + theirs, p.value(), p.value(), subject);
+    return sql.update(
+        "delete from pack_copy where" + AFFECTED_PACKS, p.value(), p.value(), subject);
   }
 
   /** The partnership where it is asked for, the subject everywhere else. */

@@ -229,6 +229,7 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
         "/reviews/open",
         view.assessment().mistake().isEmpty());
     add(more, "How long it is kept, and holds", "/retention", view.caller().runs());
+    add(more, "Erase stored data", "/erasure", view.caller().runs());
     if (!head.setAside().isEmpty()) {
       more.add(Link.to("Close this case, because it was opened by mistake", head.setAside()));
     }

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.edge.AtMost;
 import org.candour.web.cases.CaseHead;
 import org.candour.web.erasure.ErasureForm.NextPage;
@@ -48,7 +49,14 @@ public class ErasureController {
   @GET
   public Response form(@Context SecurityContext security) {
     CaseView view = open(security);
-    return show(NextPage.first(), view, form(view, Submitted.nothing()));
+    return new CaseErasure(view, view.caller())
+        .form(place, Submitted.nothing())
+        .map(form -> show(NextPage.first(), view, form))
+        .orElseGet(
+            () ->
+                new StoredDataForm(
+                        casework.erasure(), pages, view.caller(), new ErasureScope.Case(reference))
+                    .showEntry(place));
   }
 
   @POST
@@ -78,7 +86,12 @@ public class ErasureController {
         next.status(),
         next.template(),
         CaseHead.below(view, "Erase answers").failing(!next.wrong().isEmpty()),
-        form.page(next.wrong()));
+        form.page(
+            next,
+            command ->
+                casework
+                    .erasure()
+                    .preview(view.caller().who(), new ErasureScope.Case(reference), command)));
   }
 
   private ErasureForm form(CaseView view, Submitted said) {

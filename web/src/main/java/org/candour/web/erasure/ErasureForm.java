@@ -1,10 +1,13 @@
 package org.candour.web.erasure;
 
+import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.casework.command.Command;
+import org.candour.casework.erasure.ErasureImpact;
 import org.candour.rule.Reason;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -96,14 +99,20 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
     return all.stream().filter(a -> ids.contains(a.id())).toList();
   }
 
-  /** As a page shows it. */
-  public ErasurePage page(List<FieldError> wrong) {
+  /** As a page shows it. Only the confirmation page asks for the preview. */
+  public ErasurePage page(NextPage next, Function<Command.Erase, Optional<ErasureImpact>> preview) {
+    List<FieldError> wrong = next.wrong();
+    ImpactSummary impact =
+        next.template().equals(CHECK)
+            ? ImpactSummary.of(preview.apply(command()).orElseThrow(NotFoundException::new))
+            : ImpactSummary.NONE;
     Set<String> chosen = Set.copyOf(said.all(VALUE));
     return new ErasurePage(
         ground,
         picks(chosen, true),
         picks(chosen, false),
         chosen().stream().map(a -> new Line(label(a), a.words())).toList(),
+        impact,
         said.text(REASON),
         said.carried().stream().filter(c -> !c.name().equals(SURE)).toList(),
         TermsFields.of(said, false, ground.tag(), wrong),

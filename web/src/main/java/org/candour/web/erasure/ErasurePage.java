@@ -18,6 +18,7 @@ public record ErasurePage(
     List<Pick> picks,
     List<Pick> elsewhere,
     List<Line> chosen,
+    ImpactSummary impact,
     String reason,
     List<Carried> carried,
     TermsFields manner,

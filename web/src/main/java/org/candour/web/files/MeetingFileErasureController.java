@@ -14,6 +14,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.files.Attachments;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.FilesView;
@@ -40,6 +42,7 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class MeetingFileErasureController {
   @Inject Attachments attachments;
+  @Inject Casework casework;
   @Inject Pages pages;
 
   @PathParam("partnership")
@@ -94,7 +97,13 @@ public class MeetingFileErasureController {
         next.status(),
         next.template(),
         FilesFrame.of(view).page().failing(!next.wrong().isEmpty()),
-        form.page(next.wrong()));
+        form.page(
+            next,
+            command ->
+                casework
+                    .erasure()
+                    .preview(
+                        view.caller().who(), new ErasureScope.Meeting(body, meeting), command)));
   }
 
   private ErasureForm form(FilesView view, Submitted said) {

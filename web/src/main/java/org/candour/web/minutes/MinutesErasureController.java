@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.Casework;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesView;
@@ -91,7 +92,13 @@ public class MinutesErasureController {
         next.status(),
         next.template(),
         MinutesPage.frame(view, "Erase notes").failing(!next.wrong().isEmpty()),
-        form.page(next.wrong()));
+        form.page(
+            next,
+            command ->
+                casework
+                    .erasure()
+                    .preview(
+                        view.caller().who(), new ErasureScope.Meeting(body, meeting), command)));
   }
 
   private static ErasureForm form(MinutesView view, Submitted said) {

@@ -3,12 +3,14 @@ package org.candour.web.minutes;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesView;
 import org.candour.casework.minutes.MinutesView.State;
 import org.candour.casework.request.Caller;
 import org.candour.printing.Passage;
+import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Question.Pick;
@@ -33,6 +35,7 @@ import org.candour.web.shared.Page;
  * @param place the entry that sent them
  * @param correct where the next version is begun; empty where whoever looks may not
  * @param erase where notes of it are erased; empty where whoever looks may not
+ * @param storedData where the business unit erases comments, drafts and unconfirmed versions
  * @param others the other versions
  * @param reason what is to be changed, as it was sent
  */
@@ -51,6 +54,7 @@ public record MinutesPage(
     List<Pick> chairs,
     String correct,
     String erase,
+    String storedData,
     List<Link> others,
     String reason,
     String reasonError,
@@ -87,6 +91,10 @@ public record MinutesPage(
         view.chairs().stream().map(its -> new Pick(its.id(), its.name(), false)).toList(),
         corrects(view) ? version(address, view.confirmed() + 1) : "",
         view.erases() ? version(address, view.version()) + "/erase" : "",
+        view.caller().runs()
+            ? StoredDataForm.url(
+                view.caller(), new ErasureScope.Meeting(view.body(), view.meeting()))
+            : "",
         IntStream.rangeClosed(1, view.confirmed())
             .filter(number -> number != view.version())
             .mapToObj(number -> Link.to("Version " + number, version(address, number)))

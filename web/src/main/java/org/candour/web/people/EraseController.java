@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.casework.Casework;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.request.Caller;
 import org.candour.edge.AtMost;
@@ -71,7 +72,10 @@ public class EraseController {
         next.status(),
         next.template(),
         PeopleAddress.below(caller, "Erase answers").failing(!next.wrong().isEmpty()),
-        form.page(next.wrong()));
+        form.page(
+            next,
+            command ->
+                casework.erasure().preview(caller.who(), new ErasureScope.Partnership(), command)));
   }
 
   private ErasureForm form(Caller caller, Submitted said) {

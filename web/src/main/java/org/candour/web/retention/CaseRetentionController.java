@@ -52,9 +52,6 @@ public class CaseRetentionController {
 
   private RetentionDesk desk(SecurityContext security) {
     return new RetentionDesk(
-        casework.retention(),
-        pages,
-        callers.enter(partnership, security),
-        new RecordOf.Case(reference));
+        casework, pages, callers.enter(partnership, security), new RecordOf.Case(reference));
   }
 }

@@ -55,9 +55,6 @@ public class MeetingRetentionController {
 
   private RetentionDesk desk(SecurityContext security) {
     return new RetentionDesk(
-        casework.retention(),
-        pages,
-        callers.enter(partnership, security),
-        new RecordOf.Meeting(body, meeting));
+        casework, pages, callers.enter(partnership, security), new RecordOf.Meeting(body, meeting));
   }
 }

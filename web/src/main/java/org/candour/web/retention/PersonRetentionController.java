@@ -56,7 +56,7 @@ public class PersonRetentionController {
 
   private RetentionDesk desk(String who, SecurityContext security) {
     return new RetentionDesk(
-        casework.retention(),
+        casework,
         pages,
         callers.enter(partnership, security),
         RecordOf.Person.called(who).orElseThrow(NotFoundException::new));

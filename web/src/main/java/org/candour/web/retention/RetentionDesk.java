@@ -4,16 +4,18 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
+import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.request.Caller;
 import org.candour.casework.retention.RecordOf;
-import org.candour.casework.retention.RetentionService;
 import org.candour.casework.retention.RetentionView;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
+import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Done;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
@@ -22,7 +24,7 @@ import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
 /** The page of one record and its forms: a hold at once, an erasure after a look over it. */
-record RetentionDesk(RetentionService retention, Pages pages, Caller caller, RecordOf of) {
+record RetentionDesk(Casework casework, Pages pages, Caller caller, RecordOf of) {
   private static final String REASON = "reason";
   private static final String SURE = "sure";
 
@@ -67,7 +69,7 @@ record RetentionDesk(RetentionService retention, Pages pages, Caller caller, Rec
   private Response act(
       Command.OnRetention command, Submitted said, Function<RetentionView, Response> done) {
     return OutcomePage.of(
-        retention.on(caller.who(), of, command, TermsFields.terms(said)),
+        casework.retention().on(caller.who(), of, command, TermsFields.terms(said)),
         done,
         (status, reasons) ->
             show(
@@ -83,7 +85,8 @@ record RetentionDesk(RetentionService retention, Pages pages, Caller caller, Rec
   /** Nobody is asked whether to erase what cannot be. */
   private Response show(
       int status, FormStage stage, Submitted said, List<FieldError> wrong, String done) {
-    RetentionView view = retention.view(caller.who(), of).orElseThrow(NotFoundException::new);
+    RetentionView view =
+        casework.retention().view(caller.who(), of).orElseThrow(NotFoundException::new);
     boolean checks = stage == FormStage.CHECK && view.against().isEmpty();
     return pages.show(
         status,
@@ -92,6 +95,26 @@ record RetentionDesk(RetentionService retention, Pages pages, Caller caller, Rec
             .under(Link.to(RetentionListPage.TITLE, RetentionListPage.address(caller)))
             .failing(!wrong.isEmpty())
             .saying(done),
-        RetentionPage.of(view, caller, said.text(REASON), wrong));
+        RetentionPage.of(
+            view, caller, checks ? List.of() : hiddenEntries(), said.text(REASON), wrong));
+  }
+
+  /** The history of a case cannot link to entries that it does not show. */
+  private List<Link> hiddenEntries() {
+    if (!(of instanceof RecordOf.Case record)) {
+      return List.of();
+    }
+    String history =
+        Addresses.of(
+            "p", caller.who().partnership().value(), "cases", record.reference(), "history");
+    return casework.erasure().list(caller.who(), new ErasureScope.Case(record.reference())).stream()
+        .flatMap(data -> data.items().stream())
+        .filter(item -> item.hidden() && item.place().isPresent())
+        .map(
+            item ->
+                Link.to(
+                    item.label() + ". " + item.detail(),
+                    history + "/" + item.place().orElseThrow() + "/erase"))
+        .toList();
   }
 }

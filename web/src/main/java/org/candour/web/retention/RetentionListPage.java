@@ -3,10 +3,12 @@ package org.candour.web.retention;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.request.Caller;
 import org.candour.casework.retention.RecordOf;
 import org.candour.casework.retention.RetentionView;
 import org.candour.time.Civil;
+import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
@@ -15,7 +17,8 @@ import org.candour.web.shared.ReasonView;
  *
  * @param set whether the policy says how long anything is kept
  */
-public record RetentionListPage(boolean set, List<Kept> past, boolean more, List<Kept> held) {
+public record RetentionListPage(
+    boolean set, List<Kept> past, boolean more, List<Kept> held, String storedData) {
   static final String TITLE = "Records past their time";
 
   /**
@@ -74,6 +77,7 @@ public record RetentionListPage(boolean set, List<Kept> past, boolean more, List
         all.set(),
         all.past().stream().map(row -> Kept.of(row, caller)).toList(),
         all.more(),
-        all.held().stream().map(row -> Kept.of(row, caller)).toList());
+        all.held().stream().map(row -> Kept.of(row, caller)).toList(),
+        StoredDataForm.url(caller, new ErasureScope.Partnership()));
   }
 }

@@ -2,11 +2,15 @@ package org.candour.web.retention;
 
 import java.util.List;
 import java.util.UUID;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.request.Caller;
 import org.candour.casework.retention.RecordOf;
 import org.candour.casework.retention.RetentionView;
+import org.candour.web.erasure.ImpactSummary;
+import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.shared.Link;
 import org.candour.web.shared.ReasonView;
 
 /**
@@ -16,6 +20,8 @@ import org.candour.web.shared.ReasonView;
  * @param who the person, whose id is no part of the address of a form; empty for other records
  * @param holdBy who put it on hold; empty where nobody has
  * @param goes what an erasure removes, in words
+ * @param storedData where single items are erased
+ * @param hidden links to erase the entries that the caller cannot read
  * @param against why it cannot be erased today
  * @param reason what was typed
  */
@@ -26,13 +32,16 @@ public record RetentionPage(
     String holdBy,
     String holdReason,
     String goes,
+    ImpactSummary impact,
+    String storedData,
+    List<Link> hidden,
     List<ReasonView> against,
     String reason,
     String key,
     ErrorSummary wrong) {
 
   static RetentionPage of(
-      RetentionView view, Caller caller, String reason, List<FieldError> wrong) {
+      RetentionView view, Caller caller, List<Link> hidden, String reason, List<FieldError> wrong) {
     return new RetentionPage(
         RetentionListPage.Kept.of(view.row(), caller),
         kind(view.row().of()),
@@ -43,10 +52,22 @@ public record RetentionPage(
             + (view.row().of() instanceof RecordOf.Person
                 ? ""
                 : " and " + counted(view.files(), "file")),
+        view.impact().map(ImpactSummary::of).orElse(ImpactSummary.NONE),
+        StoredDataForm.url(caller, scope(view.row().of())),
+        hidden,
         ReasonView.of(view.against()),
         reason,
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
+  }
+
+  private static ErasureScope scope(RecordOf record) {
+    if (record instanceof RecordOf.Meeting meeting) {
+      return new ErasureScope.Meeting(meeting.body(), meeting.meeting());
+    }
+    return record instanceof RecordOf.Case
+        ? new ErasureScope.Case(record.subject())
+        : new ErasureScope.Partnership();
   }
 
   private static String kind(RecordOf of) {

@@ -8,6 +8,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
@@ -28,10 +29,12 @@ import org.candour.web.form.OutcomePage;
 import org.candour.web.form.Submitted;
 import org.candour.web.sandbox.note.SandboxNote;
 import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Done;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sandbox of a partnership: from outside to open it and to go there, from inside to put its
@@ -56,7 +59,8 @@ public class SandboxController {
   HttpServletRequest request;
 
   @GET
-  public Response show(@Context SecurityContext security) {
+  public Response show(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
     Optional<SandboxState> inside = inside();
     if (inside.isPresent()) {
       return pages.show(
@@ -64,15 +68,16 @@ public class SandboxController {
           Page.plain("Sandbox"),
           InsidePage.of(inside.get(), Addresses.of("p", partnership)));
     }
-    return outside(200, callers.enter(partnership, security), List.of());
+    return outside(200, callers.enter(partnership, security), List.of(), Done.words(done));
   }
 
-  private Response outside(int status, Caller caller, List<Reason> wrong) {
+  private Response outside(int status, Caller caller, List<Reason> wrong, String done) {
     return pages.show(
         status,
         "sandbox/outside.vm",
         Page.of(caller, MenuSection.POLICY, "Try your policy in a sandbox")
-            .failing(!wrong.isEmpty()),
+            .failing(!wrong.isEmpty())
+            .saying(done),
         OutsidePage.of(
             Addresses.of("p", partnership),
             sandboxing.of(caller.who().partnership()),
@@ -102,14 +107,14 @@ public class SandboxController {
   /** Opens one by the policy in force or by a draft, or closes it. */
   private Response fromOutside(Caller caller, Submitted said) {
     if (said.text("go").equals("close")) {
-      sandboxing.close(caller);
-      return Pages.goTo(Addresses.of("p", partnership, "sandbox"));
+      String url = Addresses.of("p", partnership, "sandbox");
+      return sandboxing.close(caller) ? Pages.goTo(url, Done.SANDBOX_CLOSED) : Pages.goTo(url);
     }
     String draft = said.text("draft");
     return OutcomePage.of(
         draft.isEmpty() ? sandboxing.begin(caller) : sandboxing.begin(caller, draft),
         sandbox -> Pages.goTo(Addresses.of("p", sandbox.value(), "sandbox")),
-        (status, reasons) -> outside(status, caller, reasons));
+        (status, reasons) -> outside(status, caller, reasons, ""));
   }
 
   private PersonId person() {

@@ -17,4 +17,10 @@ public record MinutesTextRow(
     int number,
     PersonId person,
     Instant at,
-    Octets content) {}
+    Octets content) {
+
+  /** The next revision, with another text. */
+  public MinutesTextRow revised(Octets text) {
+    return new MinutesTextRow(body, meeting, part, number + 1, person, at, text);
+  }
+}

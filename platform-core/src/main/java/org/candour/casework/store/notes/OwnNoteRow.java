@@ -26,4 +26,9 @@ public record OwnNoteRow(
   public OwnNoteRow(String subject, PersonId person, String about, Instant at, Octets content) {
     this(subject, person, about, at, content, Optional.empty(), false);
   }
+
+  /** The same note with another text. */
+  public OwnNoteRow withContent(Octets text) {
+    return new OwnNoteRow(subject, person, about, at, text, by, done);
+  }
 }

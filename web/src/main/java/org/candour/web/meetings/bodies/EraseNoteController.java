@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.Casework;
+import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.request.Caller;
 import org.candour.edge.AtMost;
@@ -83,7 +84,10 @@ public class EraseNoteController {
         next.status(),
         next.template(),
         DutyController.below(caller, "Erase a note").failing(!next.wrong().isEmpty()),
-        form.page(next.wrong()));
+        form.page(
+            next,
+            command ->
+                casework.erasure().preview(caller.who(), new ErasureScope.Partnership(), command)));
   }
 
   private ErasureForm form(Caller caller, Submitted said) {

@@ -1,0 +1,128 @@
+package org.candour.api.retention;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.api.edge.ApiCallers;
+import org.candour.api.edge.Settled;
+import org.candour.api.edge.TermsOf;
+import org.candour.api.json.BadInput;
+import org.candour.api.json.Form;
+import org.candour.api.problem.Stopped;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.Terms;
+import org.candour.casework.command.Who;
+import org.candour.casework.erasure.ErasureScope;
+import org.candour.casework.erasure.StoredData;
+import org.candour.edge.AtMost;
+
+/** Lists, previews and erases stored data. For the business unit only. */
+@Path("partnerships/{partnership}/erasure")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ErasureResource {
+  private static final String CASE = "cases/{reference}";
+  private static final String MEETING = "bodies/{body}/meetings/{meeting}";
+  private static final int LARGEST_BODY = 128 * 1024;
+
+  @Inject ApiCallers callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @Path(CASE)
+  public StoredDataResponse listCase(
+      @PathParam("reference") String reference,
+      @QueryParam("items") @DefaultValue("") String items) {
+    return list(new ErasureScope.Case(reference), items);
+  }
+
+  @POST
+  @Path(CASE)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @AtMost(LARGEST_BODY)
+  public Response eraseInCase(
+      @PathParam("reference") String reference, Form form, @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Case(reference), form, headers);
+  }
+
+  @GET
+  @Path(MEETING)
+  public StoredDataResponse listMeeting(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      @QueryParam("items") @DefaultValue("") String items) {
+    return list(new ErasureScope.Meeting(body, meeting), items);
+  }
+
+  @POST
+  @Path(MEETING)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @AtMost(LARGEST_BODY)
+  public Response eraseInMeeting(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      Form form,
+      @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Meeting(body, meeting), form, headers);
+  }
+
+  @GET
+  public StoredDataResponse listPartnership(@QueryParam("items") @DefaultValue("") String items) {
+    return list(new ErasureScope.Partnership(), items);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @AtMost(LARGEST_BODY)
+  public Response eraseInPartnership(Form form, @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Partnership(), form, headers);
+  }
+
+  private StoredDataResponse list(ErasureScope scope, String items) {
+    Who who = callers.in(partnership);
+    StoredData data = casework.erasure().list(who, scope).orElseThrow(Stopped::notFound);
+    if (items.isBlank()) {
+      return StoredDataResponse.of(data, Optional.empty());
+    }
+    Set<String> selected = Set.copyOf(List.of(items.split(",", -1)));
+    if (!data.items().stream().map(StoredData.Item::id).toList().containsAll(selected)) {
+      throw BadInput.of("items", "“items” takes ids from this list, separated by commas.");
+    }
+    return StoredDataResponse.of(data, casework.erasure().preview(who, scope, selected));
+  }
+
+  private Response erase(ErasureScope scope, Form form, HttpHeaders headers) {
+    Who who = callers.in(partnership);
+    Set<String> items = form.texts("items");
+    if (items.isEmpty()) {
+      form.fault("items", "is missing or empty.", "Send the id of at least one item.");
+    }
+    Command.EraseItems command = new Command.EraseItems(items, form.narrative("reason"));
+    form.oneOf("confirm", Map.of("cannot be undone", true), true);
+    Terms terms = new TermsOf(headers).now();
+    form.done();
+    return Settled.plainly(
+        casework.erasure().erase(who, scope, command, terms),
+        Response.Status.OK,
+        remaining -> StoredDataResponse.of(remaining, Optional.empty()));
+  }
+}

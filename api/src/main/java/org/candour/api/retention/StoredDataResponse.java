@@ -1,0 +1,51 @@
+package org.candour.api.retention;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.json.JsonBody;
+import org.candour.casework.erasure.ErasureImpact;
+import org.candour.casework.erasure.StoredData;
+
+/** What is stored in one record, and what else erasing the requested items would change. */
+public record StoredDataResponse(
+    String title, List<ItemResponse> items, Optional<ImpactResponse> impact) implements JsonBody {
+
+  /** One answer, file or draft. */
+  public record ItemResponse(
+      String id, Optional<Long> place, String label, String detail, boolean hidden) {}
+
+  /** The side effects of an erasure. */
+  public record ImpactResponse(
+      DraftCounts draftReturns,
+      DraftCounts privateNotes,
+      DraftCounts draftMinutes,
+      int packFiles,
+      int savedForms) {
+    static ImpactResponse of(ErasureImpact impact) {
+      return new ImpactResponse(
+          DraftCounts.of(impact.draftReturns()),
+          DraftCounts.of(impact.privateNotes()),
+          DraftCounts.of(impact.draftMinutes()),
+          impact.packFiles(),
+          impact.savedForms());
+    }
+  }
+
+  /** What happens to the drafts of one kind. */
+  public record DraftCounts(int deleted, int redacted, int kept) {
+    static DraftCounts of(ErasureImpact.Drafts drafts) {
+      return new DraftCounts(drafts.deleted(), drafts.redacted(), drafts.kept());
+    }
+  }
+
+  static StoredDataResponse of(StoredData data, Optional<ErasureImpact> impact) {
+    List<ItemResponse> items =
+        data.items().stream()
+            .map(
+                item ->
+                    new ItemResponse(
+                        item.id(), item.place(), item.label(), item.detail(), item.hidden()))
+            .toList();
+    return new StoredDataResponse(data.title(), items, impact.map(ImpactResponse::of));
+  }
+}

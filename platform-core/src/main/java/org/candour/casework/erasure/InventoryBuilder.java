@@ -1,0 +1,321 @@
+package org.candour.casework.erasure;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.cases.CaseViews;
+import org.candour.casework.command.StoredNames;
+import org.candour.casework.journal.JournalFormat;
+import org.candour.casework.journal.Redactor;
+import org.candour.casework.people.PartnershipJournal;
+import org.candour.casework.request.Request;
+import org.candour.casework.store.Ids;
+import org.candour.casework.store.minutes.MinutesTextRow;
+import org.candour.casework.store.notes.OwnNoteRow;
+import org.candour.casework.store.returns.HalfReturns;
+import org.candour.casework.store.returns.ReturnOf;
+import org.candour.casework.store.returns.WordRow;
+import org.candour.criteria.Value;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionStanding;
+import org.candour.form.Ask;
+import org.candour.form.Field;
+import org.candour.form.FieldKind;
+import org.candour.journal.AttachedFile;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.journal.Happening.Erasure;
+import org.candour.journal.Subject;
+import org.candour.pathway.StandingDuty;
+import org.candour.pathway.Step;
+import org.candour.proof.Octets;
+import org.candour.tenancy.PersonId;
+import org.candour.time.Civil;
+import org.candour.wording.CaseEntryWords;
+import org.candour.wording.FrameworkNames;
+import org.candour.wording.PeopleEntryWords;
+
+/**
+ * Lists what is stored in a scope. It walks the journals' personal values and not a list of entry
+ * kinds, so a new kind of entry can be erased without a change here.
+ */
+record InventoryBuilder(Request request) {
+  private static final Octets MARKER = Octets.utf8(Redactor.MARKER);
+
+  Inventory ofCase(Request.Opened opened) {
+    CaseView view = new CaseViews(request).ofCase(opened, Optional.empty());
+    Map<Long, Entry> visible =
+        view.history().stream().collect(Collectors.toMap(Entry::place, entry -> entry));
+    CaseEntryWords words = view.words();
+    List<Inventory.Target> targets = new ArrayList<>();
+    for (Entry entry : opened.journal().entries()) {
+      List<Erasure> hidden = new ArrayList<>(RetentionStanding.personal(entry));
+      Entry shown = visible.get(entry.place());
+      if (shown != null && !hidden.isEmpty()) {
+        List<Erasure> readable = RetentionStanding.personal(shown);
+        hidden.removeAll(readable);
+        Map<String, String> labels =
+            words.fields(shown).stream().collect(Collectors.toMap(Field::id, Field::label));
+        targets.addAll(
+            values(
+                entry,
+                readable,
+                field -> words.title(shown) + ": " + labels.getOrDefault(field, field)));
+      }
+      if (!hidden.isEmpty()) {
+        String label =
+            entry.what().attaches().isPresent()
+                ? "A file that you cannot see"
+                : "Answers that you cannot see";
+        targets.add(target(entry, hidden, label, true));
+      }
+    }
+    String caseId = opened.row().id();
+    for (ReturnOf draft : request.tx().erasures().draftReturns(request.partnership(), caseId)) {
+      draftReturn(draft, opened).ifPresent(targets::add);
+    }
+    privateNotes(caseId).ifPresent(targets::add);
+    return new Inventory(
+        "Case " + opened.row().reference(), caseId, opened.journal().entries(), targets);
+  }
+
+  private Optional<Inventory.Target> draftReturn(ReturnOf draft, Request.Opened opened) {
+    Octets erased = Octets.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
+    HalfReturns returns = request.tx().halfReturns();
+    boolean hasAnswers =
+        returns.of(request.partnership(), draft).stream()
+            .anyMatch(row -> !row.content().equals(erased));
+    if (!hasAnswers
+        && returns.word(request.partnership(), draft).flatMap(WordRow::handedBack).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Step> step =
+        opened
+            .assessment()
+            .review(draft.review())
+            .flatMap(review -> review.type().step(draft.step()));
+    Optional<String> noticeField =
+        step.stream()
+            .flatMap(found -> found.asks().stream())
+            .map(Ask::field)
+            .filter(field -> field.kind() == FieldKind.NARRATIVE || field.kind() == FieldKind.TEXT)
+            .map(Field::id)
+            .findFirst();
+    StoredData.Item item =
+        new StoredData.Item(
+            String.join(".", "return", draft.review(), draft.step(), draft.agency()),
+            Optional.empty(),
+            "Draft return: " + FrameworkNames.agency(request.caller().framework(), draft.agency()),
+            "Not sent, for “"
+                + step.map(Step::name).orElse(draft.step())
+                + "”."
+                + (noticeField.isPresent()
+                    ? " The agency will see that its draft was erased."
+                    : ""),
+            true);
+    return Optional.of(new Inventory.DraftReturn(item, draft, noticeField));
+  }
+
+  private Optional<Inventory.Target> privateNotes(String caseId) {
+    List<OwnNoteRow> notes =
+        request.tx().erasures().privateNotes(request.partnership(), caseId).stream()
+            .filter(note -> !note.content().equals(MARKER))
+            .toList();
+    StoredData.Item item =
+        new StoredData.Item(
+            "private-notes",
+            Optional.empty(),
+            "All private notes on this case (" + notes.size() + ")",
+            "Each author will see that their note was erased.",
+            true);
+    return notes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Inventory.PrivateNotes(item, notes));
+  }
+
+  /** Leaves out whatever belongs to a case that the caller has no access to. */
+  Optional<Inventory> ofMeeting(String body, String meeting) {
+    List<Entry> journal = bodyJournal(body);
+    List<Entry> entries = MeetingRecords.in(journal).get(meeting);
+    if (entries == null) {
+      return Optional.empty();
+    }
+    Map<String, String> caseByItem = new HashMap<>();
+    for (Entry entry : entries) {
+      if (entry.what() instanceof Happening.ItemListed item) {
+        caseByItem.put(item.item(), item.caseId());
+      }
+    }
+    List<Inventory.Target> targets = new ArrayList<>();
+    for (Entry entry : entries) {
+      List<Erasure> accessible =
+          RetentionStanding.personal(entry).stream()
+              .filter(
+                  value -> MeetingRecords.casesOf(value, entries).stream().allMatch(request::opens))
+              .toList();
+      targets.addAll(
+          values(entry, accessible, field -> meetingLabel(entry.what(), field, caseByItem)));
+    }
+    for (MinutesTextRow row : request.tx().minutes().of(request.partnership(), body, meeting)) {
+      Optional<String> caseId = Optional.ofNullable(caseByItem.get(row.part()));
+      if (caseId.map(request::opens).orElse(true)
+          && row.content().length() > 0
+          && !row.content().equals(MARKER)) {
+        StoredData.Item item =
+            new StoredData.Item(
+                "minutes." + row.part(),
+                Optional.empty(),
+                "Draft minutes: " + partName(row.part(), caseByItem),
+                "Saved by " + name(row.person()) + ", " + Civil.words(row.at()),
+                false);
+        targets.add(new Inventory.DraftMinutes(item, row, caseId));
+      }
+    }
+    String day =
+        request
+            .tx()
+            .meetings()
+            .find(request.partnership(), body, meeting)
+            .map(row -> ", " + Civil.words(Civil.dayOf(row.startsAt())))
+            .orElse("");
+    return Optional.of(
+        new Inventory(request.bodyName(body) + day, Ids.ofBody(body), journal, targets));
+  }
+
+  private String meetingLabel(Happening event, String field, Map<String, String> caseByItem) {
+    if (event instanceof Happening.MinutesSent) {
+      return "Minutes sent to the chair: " + partName(field, caseByItem);
+    }
+    if (event instanceof Happening.MinutesAnswered) {
+      return "The chair’s comment on the minutes";
+    }
+    return bodyLabel(event, field);
+  }
+
+  private String bodyLabel(Happening event, String field) {
+    if (event instanceof Happening.DutyDone done) {
+      StandingDuty duty = request.caller().framework().duties().get(done.duty());
+      return (duty == null ? humanise(done.duty()) : duty.name()) + ": " + fieldName(field);
+    }
+    if (event instanceof Happening.ValuesErased) {
+      return "Reason for an erasure";
+    }
+    return humanise(StoredNames.of(event.getClass())) + ": " + fieldName(field);
+  }
+
+  private String partName(String part, Map<String, String> caseByItem) {
+    return Optional.ofNullable(caseByItem.get(part))
+        .flatMap(caseId -> request.tx().cases().byId(request.partnership(), caseId))
+        .map(row -> "Case " + row.reference())
+        .orElseGet(() -> fieldName(part));
+  }
+
+  /** The partnership's own journal, and the entries of bodies that belong to no meeting. */
+  Inventory ofPartnership() {
+    List<Entry> journal = PartnershipJournal.of(request).journal().entries();
+    PeopleEntryWords words =
+        new PeopleEntryWords(
+            request.caller().framework(),
+            Engine.roster(journal, Instant.MAX),
+            request.data().names(),
+            journal);
+    List<Inventory.Target> targets = new ArrayList<>();
+    for (Entry entry : journal) {
+      targets.addAll(
+          values(
+              entry,
+              RetentionStanding.personal(entry),
+              field -> words.title(entry) + ": " + words.label(field)));
+    }
+    Set<String> bodies = new TreeSet<>(Set.of(BodyFile.NO_BODY));
+    request
+        .data()
+        .history()
+        .versions()
+        .forEach(version -> bodies.addAll(version.bodies().keySet()));
+    for (String body : bodies) {
+      List<Entry> entries = bodyJournal(body);
+      Set<Long> ofMeetings =
+          MeetingRecords.in(entries).values().stream()
+              .flatMap(List::stream)
+              .map(Entry::place)
+              .collect(Collectors.toSet());
+      for (Entry entry : entries) {
+        if (!ofMeetings.contains(entry.place())) {
+          targets.addAll(
+              values(
+                  entry,
+                  RetentionStanding.personal(entry),
+                  field -> bodyLabel(entry.what(), field)));
+        }
+      }
+    }
+    return new Inventory(
+        "People, policy and recurring tasks",
+        Ids.ofPartnership(request.partnership()),
+        journal,
+        targets);
+  }
+
+  private List<Entry> bodyJournal(String body) {
+    return request.data().journal(Subject.ofBody(body), Ids.ofBody(body)).entries();
+  }
+
+  /** One item for each value, except that the name and hash of a file are one item. */
+  private List<Inventory.Target> values(
+      Entry entry, List<Erasure> values, UnaryOperator<String> label) {
+    List<Inventory.Target> targets = new ArrayList<>();
+    List<Erasure> file = new ArrayList<>();
+    for (Erasure value : values) {
+      if (entry.what().attaches().isPresent()
+          && Set.of(AttachedFile.NAME, AttachedFile.HASH).contains(value.field())) {
+        file.add(value);
+      } else {
+        targets.add(target(entry, List.of(value), label.apply(value.field()), false));
+      }
+    }
+    if (!file.isEmpty()) {
+      targets.add(target(entry, file, "Attached file", false));
+    }
+    return targets;
+  }
+
+  private Inventory.Target target(Entry entry, List<Erasure> values, String label, boolean hidden) {
+    String detail =
+        "Entry "
+            + entry.place()
+            + ", recorded by "
+            + name(entry.stamp().by().person())
+            + ", "
+            + Civil.words(entry.stamp().recorded());
+    return new Inventory.Values(
+        new StoredData.Item(
+            values.get(0).value(), Optional.of(entry.place()), label, detail, hidden),
+        entry.subject(),
+        values);
+  }
+
+  private String name(PersonId person) {
+    return request.data().names().getOrDefault(person.value(), "the service");
+  }
+
+  private static String fieldName(String field) {
+    return field.equals("why") ? "Reason" : humanise(field);
+  }
+
+  /** Turns "other-business" into "Other business". */
+  private static String humanise(String id) {
+    return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
+  }
+}

@@ -1,0 +1,120 @@
+package org.candour.casework.record;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.casework.request.CommandRunner;
+import org.candour.casework.request.PartnershipData;
+import org.candour.casework.request.QueryRunner;
+import org.candour.casework.store.Ids;
+import org.candour.casework.store.StoredValue;
+import org.candour.casework.store.opening.SandboxRow;
+import org.candour.criteria.Value;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionStanding;
+import org.candour.framework.Framework;
+import org.candour.journal.Entry;
+import org.candour.journal.Happening;
+import org.candour.journal.Subject;
+import org.candour.pathway.Retention;
+import org.candour.tenancy.PartnershipId;
+
+/**
+ * Completes erasures that a user has already decided on. Every step is idempotent, so the hourly
+ * job also covers interrupted work and data that an earlier release left behind.
+ */
+public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
+  private static final Map<String, Value> CASE_ERASED =
+      Map.of(
+          Happening.OfRecord.REASON, new Value.Text("It was about a case that has been erased."));
+
+  /** Does whatever is outstanding in a partnership or sandbox. */
+  public void run(PartnershipId p) {
+    if (queries
+        .store()
+        .untilDone(tx -> tx.sandboxes().find(p))
+        .filter(SandboxRow::closed)
+        .isPresent()) {
+      eraseSandbox(p);
+    } else {
+      eraseCommentsOnErasedCases(p);
+    }
+  }
+
+  /** Ignores holds, which are only practice here, and stores no reason, which would be personal. */
+  private void eraseSandbox(PartnershipId sandbox) {
+    for (String subject :
+        queries.store().untilDone(tx -> tx.erasures().subjectsWithPersonalValues(sandbox))) {
+      runner.found(
+          sandbox,
+          (data, tx, now) -> {
+            Set<String> values =
+                tx.journals().values(sandbox, subject).stream()
+                    .map(StoredValue::id)
+                    .collect(Collectors.toSet());
+            return new OwnEntries(sandbox, tx, data, now).erase(subject, values, Map.of());
+          });
+    }
+    queries
+        .store()
+        .untilDone(
+            tx -> {
+              tx.erasures().deleteWorkingData(sandbox);
+              return true;
+            });
+  }
+
+  private void eraseCommentsOnErasedCases(PartnershipId p) {
+    for (String body : runner.found(p, (data, tx, now) -> bodiesWithRetention(data))) {
+      runner.found(
+          p,
+          (data, tx, now) -> {
+            Set<String> comments = new HashSet<>();
+            List<Entry> journal = data.journal(Subject.ofBody(body), Ids.ofBody(body)).entries();
+            for (List<Entry> meeting : MeetingRecords.in(journal).values()) {
+              comments.addAll(expiredComments(meeting, data));
+            }
+            return !comments.isEmpty()
+                && new OwnEntries(p, tx, data, now).erase(Ids.ofBody(body), comments, CASE_ERASED);
+          });
+    }
+  }
+
+  /** No case can have been erased where no version of the policy ever set a retention period. */
+  private static List<String> bodiesWithRetention(PartnershipData data) {
+    List<Framework> versions = data.history().versions();
+    if (versions.stream().allMatch(version -> version.retention().equals(Retention.notSet()))) {
+      return List.of();
+    }
+    return versions.stream()
+        .flatMap(version -> version.bodies().keySet().stream())
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> expiredComments(List<Entry> meeting, PartnershipData data) {
+    List<String> expired = new ArrayList<>();
+    for (Entry entry : meeting) {
+      if (entry.what() instanceof Happening.MinutesAnswered
+          && RetentionStanding.hold(meeting).isEmpty()) {
+        RetentionStanding.personal(entry).stream()
+            .filter(comment -> hasExpired(entry, MeetingRecords.casesOf(comment, meeting), data))
+            .forEach(comment -> expired.add(comment.value()));
+      }
+    }
+    return expired;
+  }
+
+  /** True if one of the cases was erased after the comment was made, and none is on hold. */
+  private static boolean hasExpired(Entry comment, Set<String> cases, PartnershipData data) {
+    List<List<Entry>> journals =
+        cases.stream().map(id -> data.journal(Subject.ofCase(id), id).entries()).toList();
+    return journals.stream().allMatch(journal -> RetentionStanding.hold(journal).isEmpty())
+        && journals.stream()
+            .flatMap(journal -> RetentionStanding.ended(journal).stream())
+            .anyMatch(ended -> !ended.stamp().recorded().isBefore(comment.stamp().recorded()));
+  }
+}

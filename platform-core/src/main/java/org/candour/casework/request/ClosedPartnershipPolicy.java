@@ -1,0 +1,57 @@
+package org.candour.casework.request;
+
+import java.util.Set;
+import org.candour.casework.command.Command;
+import org.candour.casework.store.Ids;
+import org.candour.journal.Happening;
+import org.candour.journal.Subject;
+import org.candour.tenancy.PartnershipId;
+
+/**
+ * Decides which commands a closed partnership still accepts. It still holds personal data, so it
+ * must be able to remove access and to erase. Every other command is refused.
+ */
+final class ClosedPartnershipPolicy {
+  private static final Set<Class<? extends Command>> REMOVE_ACCESS =
+      Set.of(
+          Command.EndAppointment.class,
+          Command.WithdrawInvitation.class,
+          Command.EndAccess.class,
+          Command.RefuseAccess.class,
+          Command.EndPart.class,
+          Command.DeclareConflict.class,
+          Command.EndInvitation.class,
+          Command.TellProgramNoMore.class);
+
+  private static final Set<Class<? extends Command>> REMOVE_DATA =
+      Set.of(
+          Command.Erase.class,
+          Command.EraseItems.class,
+          Command.EraseRecord.class,
+          Command.ThrowAwayDrafts.class);
+
+  /**
+   * Holds and unanswered challenges block erasure, so they must remain under the unit's control.
+   */
+  private static final Set<Class<? extends Command>> CONTROL_ERASURE =
+      Set.of(Command.PlaceHold.class, Command.LiftHold.class, Command.AnswerChallenge.class);
+
+  private ClosedPartnershipPolicy() {}
+
+  static boolean allows(Command command, PartnershipId p, PartnershipData data) {
+    if (command instanceof Command.AgreeOnAccess agreement) {
+      return agreement.act() != Happening.AnswerAgreed.Reply.GIVE;
+    }
+    if (command instanceof Command.WithdrawAppointment withdrawal) {
+      // Withdrawing the end of an appointment would give access back.
+      return data.journal(Subject.ofPartnership(p.value()), Ids.ofPartnership(p)).entries().stream()
+          .anyMatch(
+              entry ->
+                  entry.place() == withdrawal.place()
+                      && entry.what() instanceof Happening.Appointed);
+    }
+    return REMOVE_ACCESS.contains(command.getClass())
+        || REMOVE_DATA.contains(command.getClass())
+        || CONTROL_ERASURE.contains(command.getClass());
+  }
+}

@@ -1,0 +1,176 @@
+package org.candour.web.erasure;
+
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.candour.casework.command.Command;
+import org.candour.casework.erasure.ErasureImpact;
+import org.candour.casework.erasure.ErasureScope;
+import org.candour.casework.erasure.ErasureService;
+import org.candour.casework.erasure.StoredData;
+import org.candour.casework.request.Caller;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormStage;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.form.Submitted;
+import org.candour.web.form.TermsFields;
+import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Done;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.Pages;
+import org.jspecify.annotations.Nullable;
+
+/** The steps of erasing stored data in any scope: choose, check the impact, confirm. */
+public record StoredDataForm(
+    ErasureService erasure, Pages pages, Caller caller, ErasureScope scope) {
+  private static final String ITEMS = "items";
+  private static final String REASON = "reason";
+  private static final String SURE = "sure";
+  private static final int OK = 200;
+  private static final int INVALID = 422;
+
+  /** The URL of the form for a scope. */
+  public static String url(Caller caller, ErasureScope scope) {
+    return recordUrl(caller, scope) + "/erasure";
+  }
+
+  private static String recordUrl(Caller caller, ErasureScope scope) {
+    String partnership = caller.who().partnership().value();
+    if (scope instanceof ErasureScope.Meeting meeting) {
+      return Addresses.of("p", partnership, "meetings", meeting.body(), meeting.meeting());
+    }
+    return scope instanceof ErasureScope.Case record
+        ? Addresses.of("p", partnership, "cases", record.reference())
+        : Addresses.of("p", partnership, "retention");
+  }
+
+  Response show(@Nullable String done) {
+    return choose(OK, load(), Submitted.nothing(), List.of(), Done.words(done));
+  }
+
+  /** The form for one journal entry whose answers the caller cannot read. */
+  Response showEntry(long place) {
+    StoredData all = load();
+    List<StoredData.Item> items =
+        all.items().stream().filter(item -> item.place().equals(Optional.of(place))).toList();
+    if (items.isEmpty()) {
+      throw new NotFoundException();
+    }
+    return choose(OK, new StoredData(all.title(), items), Submitted.nothing(), List.of(), "");
+  }
+
+  Response submit(Submitted form) {
+    StoredData data = load();
+    List<FieldError> errors = validate(data, form);
+    FormStage stage = FormStage.of(form, errors);
+    if (stage == FormStage.FORM) {
+      return choose(errors.isEmpty() ? OK : INVALID, data, form, errors, "");
+    }
+    if (stage == FormStage.CHECK) {
+      return confirm(OK, data, form, List.of());
+    }
+    if (!form.is(SURE, "yes")) {
+      return confirm(
+          INVALID,
+          data,
+          form,
+          List.of(FieldError.input(SURE, "Confirm that you understand this cannot be undone")));
+    }
+    Command.EraseItems command = new Command.EraseItems(selected(form), form.text(REASON));
+    return OutcomePage.of(
+        erasure.erase(caller.who(), scope, command, TermsFields.terms(form)),
+        remaining -> Pages.goTo(url(caller, scope), Done.ITEMS_ERASED),
+        (status, reasons) ->
+            choose(
+                status,
+                load(),
+                form,
+                reasons.stream().map(reason -> FieldError.of(reason, "")).toList(),
+                ""));
+  }
+
+  private static List<FieldError> validate(StoredData data, Submitted form) {
+    List<FieldError> errors = new ArrayList<>();
+    Set<String> selected = selected(form);
+    if (selected.isEmpty()) {
+      errors.add(FieldError.input(ITEMS, "Select what to erase"));
+    } else if (!data.items().stream().map(StoredData.Item::id).toList().containsAll(selected)) {
+      errors.add(
+          FieldError.input(
+              ITEMS, "An item that you selected is no longer stored. Check your selection"));
+    }
+    if (form.text(REASON).isEmpty()) {
+      errors.add(FieldError.input(REASON, "Enter the reason, and who asked for it"));
+    }
+    errors.addAll(TermsFields.overlong(REASON, form));
+    return errors;
+  }
+
+  private static Set<String> selected(Submitted form) {
+    return Set.copyOf(form.all(ITEMS));
+  }
+
+  private StoredData load() {
+    return erasure.list(caller.who(), scope).orElseThrow(NotFoundException::new);
+  }
+
+  private Response choose(
+      int status, StoredData data, Submitted form, List<FieldError> errors, String done) {
+    return pages.show(
+        status,
+        "erasure/stored.vm",
+        layout("Erase stored data", data, errors).saying(done),
+        page(data, form, ImpactSummary.NONE, errors));
+  }
+
+  private Response confirm(int status, StoredData data, Submitted form, List<FieldError> errors) {
+    Set<String> selected = selected(form);
+    ErasureImpact impact =
+        erasure.preview(caller.who(), scope, selected).orElseThrow(NotFoundException::new);
+    StoredData chosen =
+        new StoredData(
+            data.title(),
+            data.items().stream().filter(item -> selected.contains(item.id())).toList());
+    return pages.show(
+        status,
+        "erasure/stored-check.vm",
+        layout("Erase for good?", data, errors),
+        page(chosen, form, ImpactSummary.of(impact), errors));
+  }
+
+  private Page layout(String title, StoredData data, List<FieldError> errors) {
+    String parent =
+        scope instanceof ErasureScope.Partnership ? "Records past their time" : data.title();
+    return Page.of(caller, MenuSection.CASES, title)
+        .under(Link.to(parent, recordUrl(caller, scope)))
+        .failing(!errors.isEmpty());
+  }
+
+  private StoredDataPage page(
+      StoredData data, Submitted form, ImpactSummary impact, List<FieldError> errors) {
+    Set<String> selected = selected(form);
+    List<StoredDataPage.Choice> choices =
+        data.items().stream()
+            .map(
+                item ->
+                    new StoredDataPage.Choice(
+                        item.id(), item.label(), item.detail(), selected.contains(item.id())))
+            .toList();
+    return new StoredDataPage(
+        data.title(),
+        url(caller, scope),
+        recordUrl(caller, scope),
+        choices,
+        impact,
+        form.text(REASON),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(errors));
+  }
+}
