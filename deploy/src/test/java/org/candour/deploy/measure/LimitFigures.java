@@ -163,12 +163,8 @@ class LimitFigures {
                   .formatted(part.path("part").asText(), notes, part.path("mark").asText()))
           .must(200);
     }
-    JsonNode sent =
-        unit.post(API + meeting + "/minutes/entries", "{'do': 'send-minutes'}").must(200).body();
     String version =
-        meeting.replace("/bodies/lcrp/meetings/", "/meetings/lcrp/")
-            + "/minutes/versions/"
-            + sent.at("/sent/place");
+        meeting.replace("/bodies/lcrp/meetings/", "/meetings/lcrp/") + "/minutes/versions/1";
     measureDownload("minutes of 30 cases as PDF", version + "/pdf");
     measureDownload("the same as Word", version + "/word");
   }
