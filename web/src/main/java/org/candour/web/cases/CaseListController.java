@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
+import org.candour.edge.Heavy;
 import org.candour.web.look.LooksFirst;
 import org.candour.web.shared.Done;
 import org.candour.web.shared.MenuSection;
@@ -49,6 +50,7 @@ public class CaseListController {
   /** What is looked for may be a name, so it is sent: an address stays in browsers and logs. */
   @POST
   @LooksFirst
+  @Heavy
   public Response find(
       @PathParam("partnership") String partnership,
       @FormParam("text") @DefaultValue("") String text,
