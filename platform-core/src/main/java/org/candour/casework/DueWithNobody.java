@@ -67,7 +67,8 @@ record DueWithNobody(Request request) {
     return request
         .tx()
         .dueDates()
-        .list(request.partnership(), lists.to(), DueFilter.all().owedBy(owing), 1)
+        .next(
+            request.partnership(), lists.to(), DueFilter.all().owedBy(owing), 0, Integer.MAX_VALUE)
         .stream()
         .map(rows::of)
         .toList();

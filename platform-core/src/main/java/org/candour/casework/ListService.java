@@ -41,12 +41,12 @@ public record ListService(QueryRunner queries) {
         .orElseGet(WorkLists::nothing);
   }
 
-  /** What these owe now in any case, by the codes of owners; the soonest first, a page at most. */
+  /** What these owe now in any case, by the codes of owners; the soonest first. */
   public List<Lists.WorkRow> owedBy(Who who, Set<String> owners) {
     return queries.read(who, request -> new WorkLists(request).owedBy(owners)).orElse(List.of());
   }
 
-  /** What is due and has nobody to do it, the soonest first: a page of it at most. */
+  /** What is due and has nobody to do it, the soonest first. */
   public List<Lists.WorkRow> dueWithNobody(Who who) {
     return queries.read(who, request -> new DueWithNobody(request).due()).orElse(List.of());
   }

@@ -11,8 +11,6 @@ record ToConfirmList(Request request) {
   /** Nobody is asked for longer. */
   private static final Duration ASKED = Duration.ofDays(28);
 
-  private static final int MOST = 10;
-
   List<Lists.ToConfirm> all() {
     return request
         .tx()
@@ -22,7 +20,7 @@ record ToConfirmList(Request request) {
             request.person(),
             request.caller().runs(),
             request.now().minus(ASKED),
-            MOST)
+            Integer.MAX_VALUE)
         .stream()
         .filter(row -> request.opens(row.caseId()))
         .flatMap(

@@ -143,7 +143,11 @@ record WorkLists(Request request) {
 
   List<Lists.WorkRow> owedBy(Set<String> owners) {
     WorkRows rows = new WorkRows(request, Set.of());
-    return request.tx().dueDates().list(p(), to(), DueFilter.all().owedBy(owners), 1).stream()
+    return request
+        .tx()
+        .dueDates()
+        .next(p(), to(), DueFilter.all().owedBy(owners), 0, Integer.MAX_VALUE)
+        .stream()
         .map(rows::of)
         .toList();
   }
@@ -156,7 +160,7 @@ record WorkLists(Request request) {
 
   private List<Lists.RequestRow> requests(OpenTo to) {
     Map<String, String> names = request.data().names();
-    return request.tx().parties().waiting(p(), to, DueItem.PAGE).stream()
+    return request.tx().parties().waiting(p(), to, Integer.MAX_VALUE).stream()
         .map(
             row ->
                 new Lists.RequestRow(

@@ -3,9 +3,11 @@ package org.candour.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.casework.command.Who;
 import org.candour.casework.request.Lists;
 import org.candour.casework.search.SearchResults;
@@ -92,6 +94,16 @@ class SearchResultsTest {
     assertThat(references(search(at, at.panel().who("nurse"), "quill", 1)))
         .containsExactly(at.reference());
     assertThat(search(at, at.manager(), "quill", 1).cases().total()).isZero();
+  }
+
+  @Test
+  void of_ones_own_tasks_is_not_cut_short(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Optional<LocalDate> due = Optional.of(LocalDate.of(2026, 2, 2));
+    for (int i = 0; i < 101; i++) {
+      at.casework().notes().keep(at.manager(), at.reference(), "t" + i, "Ring.", due, false);
+    }
+    assertThat(at.casework().notes().tasks(at.manager())).hasSize(101);
   }
 
   @Test

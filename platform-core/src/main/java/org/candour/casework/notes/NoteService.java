@@ -32,9 +32,6 @@ public record NoteService(QueryRunner queries) {
   /** The most that somebody keeps on one case. */
   private static final int MOST = 200;
 
-  /** The most tasks on a list of work. */
-  private static final int LISTED = 100;
-
   /** So long a wrong end of an appointment can be taken back before notes are gone. */
   private static final int KEPT = 7;
 
@@ -129,7 +126,7 @@ public record NoteService(QueryRunner queries) {
                 request.data().appointments(),
                 request.person(),
                 request.now()));
-    return request.tx().ownNotes().tasks(request.partnership(), to, LISTED).stream()
+    return request.tx().ownNotes().tasks(request.partnership(), to, Integer.MAX_VALUE).stream()
         .map(OwnTask::of)
         .toList();
   }

@@ -22,8 +22,6 @@ public record ChaptersPage(
     List<Found> found,
     String another,
     String names) {
-  private static final int MOST = 50;
-
   /** A chapter with what is new or wrong in it. */
   public record ChapterLine(String title, String href, String notes) {}
 
@@ -74,7 +72,7 @@ public record ChaptersPage(
   private static List<Found> found(OpenDraft draft, List<Chapter> chapters, String wanted) {
     List<Found> found = new ArrayList<>();
     chapters.forEach(chapter -> found(draft, chapter, wanted, found));
-    return found.stream().limit(MOST).toList();
+    return found;
   }
 
   private static void found(OpenDraft draft, Chapter chapter, String wanted, List<Found> found) {
