@@ -1,5 +1,6 @@
 package org.candour.casework.access;
 
+import org.candour.pathway.ReviewType;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -113,7 +114,7 @@ record AccessEntries(CaseEntries cases) {
     boolean declares = Engine.declares(opened.caseFile(), opened.assessment(), person);
     List<AccessView.AgencyAnswers> agencies =
         new AgencyViews(change().request(), opened).namedBy(person);
-    boolean keeps = answers || declares;
+    boolean keeps = answers || (declares && change().request().reads(opened.row().id(), ReviewType.OF_CASE));
     if ((!keeps && agencies.isEmpty()) || !opened.undeclared().isEmpty()) {
       return Optional.empty();
     }

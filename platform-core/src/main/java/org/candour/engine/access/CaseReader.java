@@ -62,7 +62,7 @@ final class CaseReader {
   }
 
   boolean managesConflicts() {
-    return manager().filter(AccessManager::declares).isPresent();
+    return reads(ReviewType.OF_CASE) && manager().filter(AccessManager::declares).isPresent();
   }
 
   boolean managesAccess() {

@@ -69,11 +69,11 @@ public record AccessManager(
     return owner.isHeldBy(person, authority.day(), authority.seats(framework, now.facts()));
   }
 
-  /** Whether they chair a body that decides, endorses or owes something in the case. */
+  /** Whether they chair a body that the case has come to, for a decision, endorsement or duty. */
   private boolean chairs() {
     return now.reviews().stream()
         .flatMap(review -> review.steps().stream())
-        .filter(step -> step.state() != StepStanding.State.NOT_ASKED)
+        .filter(Concerned::live)
         .flatMap(step -> body(step.step().owner()).stream())
         .distinct()
         .anyMatch(body -> holds(new Owner.ChairOf(body, body)));
