@@ -96,10 +96,10 @@ record FindCases(QueryRunner queries, Who who) {
   }
 
   private static List<Lists.CaseRow> rows(Request request, List<Match> matches) {
-    WorkLists lists = new WorkLists(request);
-    return matches.stream()
-        .map(match -> lists.row(match.row(), Optional.of(match.found())))
-        .toList();
+    return new WorkLists(request)
+        .rows(
+            matches.stream().map(Match::row).toList(),
+            matches.stream().collect(Collectors.toMap(match -> match.row().id(), Match::found)));
   }
 
   /** A date is tried as a date of birth first, then as text. */

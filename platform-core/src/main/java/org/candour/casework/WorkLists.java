@@ -231,17 +231,13 @@ record WorkLists(Request request) {
   SomeCases older(String text, String id, int most) {
     List<CaseRow> rows = request.tx().cases().older(p(), to(), byReference(text), id, most);
     return new SomeCases(
-        rows.stream().map(row -> row(row, Optional.empty())).toList(),
-        rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
+        rows(rows, Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
   }
 
   Lists.Page<Lists.CaseRow> cases(String text, int page) {
     PageOfCases rows = request.tx().cases().list(p(), to(), byReference(text), page);
     return new Lists.Page<>(
-        rows.rows().stream().map(row -> row(row, Optional.empty())).toList(),
-        rows.number(),
-        PageOfCases.SIZE,
-        rows.total());
+        rows(rows.rows(), Map.of()), rows.number(), PageOfCases.SIZE, rows.total());
   }
 
   /** How many cases that changed are told at once. */
@@ -258,7 +254,7 @@ record WorkLists(Request request) {
     ChangeMark today = ChangeMark.at(0, to, request.tx().changes().newest(p()).began());
     ChangedCases changed = request.tx().changes().since(p(), to, since.from(today), AT_ONCE);
     return new Lists.Marked<>(
-        changed.rows().stream().map(row -> row(row, Optional.empty())).toList(),
+        rows(changed.rows(), Map.of()),
         ChangeMark.at(changed.upTo(), to, changed.began()).words(),
         changed.more());
   }
@@ -269,7 +265,28 @@ record WorkLists(Request request) {
         .filter(rows -> rows.total() > 0 || text.isBlank() || request.data().isReference(text));
   }
 
-  Lists.CaseRow row(CaseRow row, Optional<Lists.Found> found) {
+  /**
+   * Converts cases to list rows, each with the next deadline that the user may see.
+   *
+   * @param found what a search matched, by case id
+   */
+  List<Lists.CaseRow> rows(List<CaseRow> cases, Map<String, Lists.Found> found) {
+    boolean seesAll = request.caller().seesReadings();
+    Map<String, Instant> visible =
+        seesAll
+            ? Map.of()
+            : request.tx().dueDates().earliest(p(), to(), cases.stream().map(CaseRow::id).toList());
+    return cases.stream()
+        .map(
+            row ->
+                row(
+                    row,
+                    seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id())),
+                    Optional.ofNullable(found.get(row.id()))))
+        .toList();
+  }
+
+  private Lists.CaseRow row(CaseRow row, Optional<Instant> nextDue, Optional<Lists.Found> found) {
     String type =
         Optional.ofNullable(request.caller().framework().reviews().get(row.kind()))
             .map(ReviewType::name)
@@ -281,7 +298,7 @@ record WorkLists(Request request) {
         type,
         row.status(),
         new At(row.openedAt()),
-        row.nextDueAt(),
+        nextDue,
         WorkRows.initials(request, row.about()),
         found);
   }

@@ -244,6 +244,34 @@ class LeastDisclosureTest {
   }
 
   @Test
+  void the_chair_of_a_body_that_the_case_has_not_come_to_manages_no_conflicts() {
+    ReviewType plain = Pathway.rapidReview(10);
+    Guard afterDecision =
+        new Guard(Optional.empty(), List.of(new Guard.After("what-next", Set.of())));
+    List<Step> steps = new ArrayList<>(plain.steps());
+    steps.add(
+        Pathway.duty(
+                "sign",
+                "Sign off",
+                "NS-K-31",
+                new Owner.OfBody("board", "the Board"),
+                afterDecision)
+            .step());
+    Story early =
+        returned(Northshire.version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps)));
+    Story decided =
+        early
+            .on("Wed 11 Mar 2026 14:00")
+            .by(MANAGER)
+            .does(Story.decides("review", Story.fullPanel()));
+
+    assertThat(Engine.declares(early.caseFile(), early.stands(), People.CHIEF)).isFalse();
+    assertThat(journal(early, People.CHIEF)).doesNotContain("POLICE-RETURN");
+    assertThat(Engine.declares(decided.caseFile(), decided.stands(), People.CHIEF)).isTrue();
+    assertThat(journal(decided, People.CHIEF)).contains("POLICE-RETURN");
+  }
+
+  @Test
   void a_person_granted_access_reads_the_review_but_others_do_not_read_why_they_asked() {
     Story granted =
         returned

@@ -1,6 +1,5 @@
 package org.candour.casework.access;
 
-import org.candour.pathway.ReviewType;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.candour.engine.access.AccessGrounds;
 import org.candour.engine.involved.AccessRecord;
 import org.candour.journal.Happening;
 import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.candour.wording.NameOrder;
@@ -114,7 +114,8 @@ record AccessEntries(CaseEntries cases) {
     boolean declares = Engine.declares(opened.caseFile(), opened.assessment(), person);
     List<AccessView.AgencyAnswers> agencies =
         new AgencyViews(change().request(), opened).namedBy(person);
-    boolean keeps = answers || (declares && change().request().reads(opened.row().id(), ReviewType.OF_CASE));
+    boolean keeps =
+        answers || (declares && change().request().reads(opened.row().id(), ReviewType.OF_CASE));
     if ((!keeps && agencies.isEmpty()) || !opened.undeclared().isEmpty()) {
       return Optional.empty();
     }

@@ -427,6 +427,9 @@ public interface Store {
     /** The same, of which no more than so many are counted. */
     long countUpTo(PartnershipId p, OpenTo to, DueFilter filter, long most);
 
+    /** The earliest deadline that the user may see in each of these cases, by case id. */
+    Map<String, Instant> earliest(PartnershipId p, OpenTo to, List<String> caseIds);
+
     /**
      * Page {@code number} (from 1) of 25 due rows, the soonest first, with the case reference, of
      * the cases that open for whoever asks.

@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.StepStanding;
 import org.candour.engine.ruling.Authority;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;

@@ -2,8 +2,10 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +40,21 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
     List<Object> values = new ArrayList<>();
     String text = rows(before, most, values);
     return sql.query(text, DueQuery::read, values);
+  }
+
+  Map<String, Instant> earliest(Sql sql, List<String> subjects) {
+    List<Object> values = new ArrayList<>();
+    String text =
+        "select subject, min(due_at) from due"
+            + where(values)
+            + " and subject in ("
+            + Sql.placeholders(subjects)
+            + ") group by subject";
+    values.addAll(subjects);
+    return sql
+        .query(text, row -> Map.entry(row.getString(1), row.getTimestamp(2).toInstant()), values)
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private boolean nobody() {

@@ -1,9 +1,11 @@
 package org.candour.persistence.sql;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.candour.casework.store.DueFilter;
 import org.candour.casework.store.DueItem;
 import org.candour.casework.store.DueRow;
@@ -117,5 +119,12 @@ public record SqlDueDates(Sql sql) implements Store.DueDates {
   @Override
   public List<DueItem> next(PartnershipId p, OpenTo to, DueFilter filter, long before, int most) {
     return new DueQuery(p, to, filter).rows(sql, before, most);
+  }
+
+  @Override
+  public Map<String, Instant> earliest(PartnershipId p, OpenTo to, List<String> caseIds) {
+    return caseIds.isEmpty()
+        ? Map.of()
+        : new DueQuery(p, to, DueFilter.all()).earliest(sql, caseIds);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,15 @@ class OpenCasesTest {
     OpenTo contact = TestStore.of("contact:police");
     assertThat(db.<Long>get(tx -> tx.dueDates().count(db.here(), contact, DueFilter.all())))
         .isZero();
-    assertThat(listed(db, contact.owing(Set.of("lead")))).isOne();
+    assertThat(earliest(db, contact, id)).isEmpty();
+
+    OpenTo owner = contact.owing(Set.of("lead"));
+    assertThat(listed(db, owner)).isOne();
+    assertThat(earliest(db, owner, id)).containsEntry(id, TestStore.NOW);
+  }
+
+  private static Map<String, Instant> earliest(TestStore db, OpenTo to, String id) {
+    return db.get(tx -> tx.dueDates().earliest(db.here(), to, List.of(id)));
   }
 
   @Test
