@@ -61,7 +61,7 @@ final class Rooms {
     rooms.put("wording", Set.of("engine"));
     rooms.put("proof", Set.of());
     rooms.put("printing", Set.of());
-    rooms.put("spreadsheet", Set.of());
+    rooms.put("spreadsheet", Set.of("printing"));
     rooms.put("casework", Set.of("wording", "proof", "printing", "spreadsheet"));
     rooms.put("signin", Set.of("casework"));
     rooms.put("operating", Set.of("signin"));
