@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Hands each request to the next node in turn, and to another one where a node does not answer or
- * says that it cannot now, as docs/several-machines.md has the proxy do it.
+ * says that it cannot now, as docs/high-availability.md has the proxy do it.
  */
 final class Balancer {
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -28,7 +28,7 @@ final class ReadMe {
         "have from there with --keys FILE. Whoever keeps a copy of the partnership's signed heads",
         "can give that with --heads FILE.",
         "",
-        "The layout (format 1) is described in platform-core/docs/record.md of the product, so",
+        "The layout (format 1) is described in platform-core/docs/audit-trail.md of the product, so",
         "that you can have it checked by a program of your own. manifest.txt can be checked with",
         "sha256sum -c.",
         "");
