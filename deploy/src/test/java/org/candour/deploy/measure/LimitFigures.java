@@ -259,7 +259,7 @@ class LimitFigures {
     return new Client(
         door.service().resolve("/api"),
         Optional.of(door.token(person)),
-        new Schemas("components: {}"));
+        new Schemas("components: {schemas: {Problem: {type: object}}}"));
   }
 
   private String newCase() {
