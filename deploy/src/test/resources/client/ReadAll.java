@@ -30,6 +30,7 @@ public class ReadAll extends Program {
   private static final LocalDate LAST = LocalDate.of(2099, 12, 31);
 
   private final Set<String> kinds = new TreeSet<>();
+  private final Set<String> limits = new TreeSet<>();
   private int cases;
   private int meetings;
 
@@ -46,6 +47,7 @@ public class ReadAll extends Program {
     }
     new RecordApi(client).listKeys();
     seen.put("kinds", kinds);
+    seen.put("limits", limits);
     seen.put("cases", cases);
     seen.put("meetings", meetings);
   }
@@ -73,6 +75,11 @@ public class ReadAll extends Program {
   private void one(CasesApi api, String p, String reference) throws ApiException {
     cases++;
     CaseFile file = api.getCase(p, reference, null);
+    file.getReviews().stream()
+        .flatMap(review -> review.getSteps().stream())
+        .flatMap(step -> step.getDue().stream())
+        .filter(due -> due.getReckoning() != null)
+        .forEach(due -> limits.add(due.getReckoning().getLimit()));
     for (CasePaper paper : file.getPapers()) {
       api.getPaper(p, reference, paper.getReview(), paper.getPaper());
     }

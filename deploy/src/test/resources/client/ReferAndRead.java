@@ -1,5 +1,6 @@
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.openapitools.client.ApiClient;
 import org.openapitools.client.ApiException;
 import org.openapitools.client.api.CasesApi;
@@ -23,8 +24,9 @@ public class ReferAndRead extends Program {
     seen.put("partnerships", all.stream().map(Partnership::getPartnership).toList());
     String where = all.get(0).getPartnership();
 
-    CaseFile referred = cases.refer(where, referral(), "a-key-of-the-client");
-    CaseFile again = cases.refer(where, referral(), "a-key-of-the-client");
+    String key = UUID.randomUUID().toString();
+    CaseFile referred = cases.refer(where, referral(), key);
+    CaseFile again = cases.refer(where, referral(), key);
     seen.put("once", referred.getReference().equals(again.getReference()));
 
     DoStep agreed =

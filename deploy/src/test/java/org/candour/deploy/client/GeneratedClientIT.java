@@ -1,5 +1,6 @@
 package org.candour.deploy.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,9 +30,8 @@ class GeneratedClientIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Path PROGRAMS = Path.of("src/test/resources/client");
 
-  /** As it was released: it never changes. */
-  private static final Path RELEASED =
-      Path.of("../api/src/test/resources/released/openapi-2026-12-18.yaml");
+  /** The descriptions as they were released. They never change. */
+  private static final Path RELEASED = Path.of("../api/src/test/resources/released");
 
   private final URI service;
 
@@ -40,7 +41,7 @@ class GeneratedClientIT {
 
   @Test
   void as_released_reads_all_there_is_and_takes_a_case_to_a_decision() throws Exception {
-    GeneratedClient released = client(Files.readString(RELEASED));
+    GeneratedClient released = released("2026-12-18");
 
     Map<String, Object> done = run(released, "TakeToADecision", "dudley", "angela-dunn");
     assertEquals(
@@ -61,6 +62,24 @@ class GeneratedClientIT {
     assertTrue((int) read.get("cases") > 5, read::toString);
     assertTrue((int) read.get("meetings") > 3, read::toString);
     assertTrue(((Collection<?>) read.get("kinds")).size() > 10, read::toString);
+    assertThat(read.get("limits").toString())
+        .contains("15 working days")
+        .doesNotContain("office is closed");
+  }
+
+  @Test
+  void of_the_second_release_refers_a_case_and_reads_its_papers() throws Exception {
+    GeneratedClient released = released("2026-12-25");
+    Map<String, String> headers = headers("mk-together", "grace-adeyemi");
+    headers.put("Candour-Description", "2026-12-25");
+
+    assertReferredAndRead(run(released, "ReferAndRead", headers));
+
+    Map<String, Object> read = run(released, "ReadPapers", headers);
+    assertThat((int) read.get("files")).isPositive();
+    assertThat((int) read.get("packs")).isPositive();
+    assertThat((int) read.get("actions")).isPositive();
+    assertThat(read.get("limits").toString()).contains("office is closed");
   }
 
   @Tag("long")
@@ -69,7 +88,10 @@ class GeneratedClientIT {
     GeneratedClient served = client(description());
     assertEquals(List.of(), served.complaints());
 
-    Map<String, Object> seen = run(served, "ReferAndRead", "mk-together", "grace-adeyemi");
+    assertReferredAndRead(run(served, "ReferAndRead", "mk-together", "grace-adeyemi"));
+  }
+
+  private static void assertReferredAndRead(Map<String, Object> seen) {
     assertEquals(List.of("mk-together"), seen.get("partnerships"));
     assertEquals(true, seen.get("once"), "the key makes it safe to send again");
     assertEquals("child-rapid-review", seen.get("type"));
@@ -82,18 +104,31 @@ class GeneratedClientIT {
     assertEquals(404, seen.get("unknown case"));
   }
 
+  private static GeneratedClient released(String date) throws Exception {
+    return client(Files.readString(RELEASED.resolve("openapi-" + date + ".yaml")));
+  }
+
   private static GeneratedClient client(String description) throws Exception {
     Path folder = Path.of("target/it", "client-" + UUID.randomUUID()).toAbsolutePath();
     return GeneratedClient.from(description, folder);
   }
 
-  @SuppressWarnings("unchecked")
   private Map<String, Object> run(
       GeneratedClient client, String program, String partnership, String person) throws Exception {
-    String token = FrontDoor.of(HTTP, service).token(new FrontDoor.Person(partnership, person));
-    return ((BiFunction<String, String, Map<String, Object>>)
+    return run(client, program, headers(partnership, person));
+  }
+
+  @SuppressWarnings("unchecked")
+  private Map<String, Object> run(
+      GeneratedClient client, String program, Map<String, String> headers) throws Exception {
+    return ((BiFunction<String, Map<String, String>, Map<String, Object>>)
             client.with(PROGRAMS.resolve(program + ".java")))
-        .apply(service.resolve("/api").toString(), token);
+        .apply(service.resolve("/api").toString(), headers);
+  }
+
+  private Map<String, String> headers(String partnership, String person) throws Exception {
+    String token = FrontDoor.of(HTTP, service).token(new FrontDoor.Person(partnership, person));
+    return new HashMap<>(Map.of("Authorization", "Bearer " + token));
   }
 
   private String description() throws Exception {

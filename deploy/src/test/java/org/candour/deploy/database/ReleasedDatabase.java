@@ -19,6 +19,12 @@ public final class ReleasedDatabase {
 
   /** As an operator does it, with the database's own client: the file holds bytes of any kind. */
   public static void load(DatabaseLogin owner) throws IOException, InterruptedException {
+    load(owner, FOLDER);
+  }
+
+  /** The same for the database of the release in this folder. */
+  public static void load(DatabaseLogin owner, Path folder)
+      throws IOException, InterruptedException {
     URI address = URI.create(owner.url().substring("jdbc:".length()));
     ProcessBuilder client =
         new ProcessBuilder(
@@ -35,7 +41,7 @@ public final class ReleasedDatabase {
     client.environment().put("MYSQL_PWD", owner.password());
     Process loading = client.start();
     try (InputStream dump =
-            new GZIPInputStream(Files.newInputStream(FOLDER.resolve("database.sql.gz")));
+            new GZIPInputStream(Files.newInputStream(folder.resolve("database.sql.gz")));
         OutputStream to = loading.getOutputStream()) {
       dump.transferTo(to);
     }

@@ -1,0 +1,178 @@
+package org.candour.deploy.released;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.assertj.core.api.SoftAssertions;
+import org.candour.proof.Octets;
+
+/** Compares a running service with the {@code expected.json} of a release. */
+final class ExpectedData {
+  private final JsonNode expected;
+  private final ReleasedService service;
+  private final Predicate<String> partnerships;
+  private final SoftAssertions softly = new SoftAssertions();
+
+  private ExpectedData(JsonNode expected, ReleasedService service, Predicate<String> partnerships) {
+    this.expected = expected;
+    this.service = service;
+    this.partnerships = partnerships;
+  }
+
+  /** Checks every expectation about the given partnerships. */
+  static void verify(Path release, ReleasedService service, Predicate<String> partnerships)
+      throws IOException, InterruptedException {
+    JsonNode expected = new ObjectMapper().readTree(release.resolve("expected.json").toFile());
+    ExpectedData data = new ExpectedData(expected, service, partnerships);
+    data.verifyCases();
+    data.verifyFiles();
+    data.verifyResponses();
+    data.verifyDocuments();
+    data.verifySearches();
+    data.softly.assertAll();
+  }
+
+  private void verifyCases() throws IOException, InterruptedException {
+    for (Map.Entry<String, JsonNode> cases : expected.get("cases").properties()) {
+      String partnership = cases.getKey();
+      if (!partnerships.test(partnership)) {
+        continue;
+      }
+      String reader = expected.get("read as").get(partnership).asText();
+      String path = "/api/partnerships/" + partnership + "/cases";
+      softly
+          .assertThat(service.readJson(reader, path).path("total").asInt())
+          .as(path)
+          .isEqualTo(cases.getValue().size());
+      for (Map.Entry<String, JsonNode> stored : cases.getValue().properties()) {
+        String reference = stored.getKey();
+        JsonNode journal = service.readJson(reader, path + "/" + reference + "/journal");
+        JsonNode entries = journal.path("entries");
+        softly
+            .assertThat(field(entries, "kind"))
+            .as(reference)
+            .isEqualTo(texts(stored.getValue().get("kinds")));
+        softly
+            .assertThat(field(entries, "hash"))
+            .as(reference)
+            .endsWith(stored.getValue().get("hash").asText());
+        softly.assertThat(journal.at("/chain/holds").asBoolean()).as(reference).isTrue();
+      }
+    }
+  }
+
+  private void verifyFiles() throws IOException, InterruptedException {
+    for (JsonNode file : requests("files")) {
+      if (file.has("sha256")) {
+        byte[] content = service.read(person(file), path(file));
+        softly.assertThat(content).as(path(file)).hasSize(file.get("length").asInt());
+        softly
+            .assertThat(Octets.of(content).sha256().hex())
+            .as(path(file))
+            .isEqualTo(file.get("sha256").asText());
+      } else {
+        softly
+            .assertThat(service.get(person(file), path(file)).statusCode())
+            .as("erased: " + path(file))
+            .isBetween(400, 499);
+      }
+    }
+  }
+
+  private void verifyResponses() throws IOException, InterruptedException {
+    for (JsonNode answer : requests("answers")) {
+      JsonNode response = service.readJson(person(answer), path(answer));
+      verifyContains(response, answer.get("has"), person(answer) + " " + path(answer) + " ");
+      String text = response.toString();
+      for (String phrase : texts(answer.path("says"))) {
+        softly.assertThat(text).as(path(answer)).contains(phrase);
+      }
+      for (String phrase : texts(answer.path("never says"))) {
+        softly.assertThat(text).as(path(answer)).doesNotContain(phrase);
+      }
+    }
+  }
+
+  /** An object may have gained fields. A list has the same items in the same order. */
+  private void verifyContains(JsonNode actual, JsonNode wanted, String at) {
+    if (wanted.isObject()) {
+      wanted
+          .properties()
+          .forEach(
+              field ->
+                  verifyContains(
+                      actual.path(field.getKey()), field.getValue(), at + "/" + field.getKey()));
+    } else if (wanted.isArray()) {
+      // A restore records itself at the end of each partnership's journal.
+      boolean restored =
+          actual.path(actual.size() - 1).path("kind").asText().equals("database-restored");
+      softly
+          .assertThat(actual.size() - (restored ? 1 : 0))
+          .as("size of " + at)
+          .isEqualTo(wanted.size());
+      for (int index = 0; index < wanted.size(); index++) {
+        verifyContains(actual.path(index), wanted.get(index), at + "/" + index);
+      }
+    } else {
+      softly.assertThat(actual.toString()).as(at).isEqualTo(wanted.toString());
+    }
+  }
+
+  private void verifyDocuments() throws IOException, InterruptedException {
+    for (JsonNode document : requests("documents")) {
+      softly
+          .assertThat(service.read(person(document), path(document)))
+          .as(path(document))
+          .startsWith(document.get("begins").asText().getBytes(StandardCharsets.US_ASCII));
+    }
+  }
+
+  private void verifySearches() throws IOException, InterruptedException {
+    for (JsonNode search : expected.get("found")) {
+      String partnership = search.get("in").asText();
+      if (partnerships.test(partnership)) {
+        String text = search.get("text").asText();
+        JsonNode found =
+            service.post(
+                person(search), "/api/partnerships/" + partnership + "/find", Map.of("text", text));
+        softly
+            .assertThat(field(found.path("cases"), "reference"))
+            .as(text)
+            .isEqualTo(texts(search.get("cases")));
+      }
+    }
+  }
+
+  /** The expectations of one section whose URL is in one of the partnerships. */
+  private List<JsonNode> requests(String section) {
+    List<JsonNode> requests =
+        expected
+            .get(section)
+            .valueStream()
+            .filter(request -> partnerships.test(path(request).split("/", -1)[3]))
+            .toList();
+    softly.assertThat(requests).as(section).isNotEmpty();
+    return requests;
+  }
+
+  private static String person(JsonNode request) {
+    return request.get("as").asText();
+  }
+
+  private static String path(JsonNode request) {
+    return request.get("get").asText();
+  }
+
+  private static List<String> texts(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).toList();
+  }
+
+  private static List<String> field(JsonNode array, String name) {
+    return array.valueStream().map(item -> item.path(name).asText()).toList();
+  }
+}

@@ -1,0 +1,94 @@
+package org.candour.deploy.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Map;
+import org.candour.api.identity.TokenIssuer;
+import org.candour.deploy.launch.RunningService;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Today's service on the data of an earlier release, with an API client of that release. It is not
+ * a demo, so it adds no data of its own; the test issues the tokens.
+ */
+final class ReleasedService implements AutoCloseable {
+  private static final String ISSUER = "released-data-test";
+  private static final String DESCRIPTION = "2026-12-25";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final TokenIssuer issuer;
+  private final RunningService service;
+
+  ReleasedService(Path home) throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048);
+    KeyPair keys = generator.generateKeyPair();
+    Base64.Encoder base64 = Base64.getEncoder();
+    issuer =
+        new TokenIssuer(base64.encodeToString(keys.getPrivate().getEncoded()), ISSUER, "candour");
+    service =
+        RunningService.start(
+            home,
+            RunningService.freePort(),
+            Map.of(
+                "MP_JWT_VERIFY_ISSUER",
+                ISSUER,
+                "MP_JWT_VERIFY_PUBLICKEY",
+                base64.encodeToString(keys.getPublic().getEncoded())));
+  }
+
+  HttpResponse<byte[]> get(String person, String path) throws IOException, InterruptedException {
+    return http.send(request(person, path).build(), HttpResponse.BodyHandlers.ofByteArray());
+  }
+
+  /** The body of a GET that must succeed. */
+  byte[] read(String person, String path) throws IOException, InterruptedException {
+    return successful(get(person, path));
+  }
+
+  JsonNode readJson(String person, String path) throws IOException, InterruptedException {
+    return JSON.readTree(read(person, path));
+  }
+
+  JsonNode post(String person, String path, Map<String, ?> body)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        request(person, path)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)))
+            .build();
+    return JSON.readTree(successful(http.send(request, HttpResponse.BodyHandlers.ofByteArray())));
+  }
+
+  private HttpRequest.Builder request(String person, String path) {
+    return HttpRequest.newBuilder(service.address().resolve(path))
+        .header("Authorization", "Bearer " + issuer.issue(new PersonId(person), Instant.now()))
+        .header("Candour-Description", DESCRIPTION);
+  }
+
+  private static byte[] successful(HttpResponse<byte[]> response) {
+    assertThat(response.statusCode())
+        .as(() -> response.uri() + ": " + new String(response.body(), StandardCharsets.UTF_8))
+        .isBetween(200, 299);
+    return response.body();
+  }
+
+  @Override
+  public void close() {
+    service.close();
+  }
+}
