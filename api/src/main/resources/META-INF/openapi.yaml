@@ -3,66 +3,63 @@ info:
   title: Candour
   version: "1"
   description: |
-    Safeguarding practice reviews for many partnerships, each by its own framework.
+    The REST API for multi-tenant safeguarding practice reviews. Each partnership has its own framework.
 
-    This is the description of 2026-12-26. A program that was written against it may say so with every
-    request, in the header `Candour-Description: 2026-12-26`. Codes that came later go only to programs
-    that name a newer date. Others get the nearest code that they know.
+    This is the description of 2026-12-26: that date is the API version. Clients can request it by sending the
+    header `Candour-Description: 2026-12-26` with every request. Enum codes added later are returned only to
+    clients that request a newer version. Other clients get the nearest code that they know.
 
-    * The token says who asks; the address names the partnership; what the person may do there comes
-      from their appointments. What does not exist and what belongs to another partnership are
-      answered alike.
-    * Days are days in Europe/London (`2026-01-14`); times carry their offset
-      (`2026-01-14T09:15:00Z`) and are kept to the microsecond. What is sent lies in the years 1900
-      to 2150; what is counted from there may lie further on.
-    * A short text that is sent is one line of at most 200 characters, a narrative at most 20,000.
-    * What is absent is left out; nothing is answered as null.
-    * An act that rests on what was seen needs the ETag of that state as `If-Match`.
-    * An `Idempotency-Key` makes a request safe to send again.
-    * A parameter behind a question mark that is not known there is passed over. The answer names it in the header
-      `Candour-Unknown-Parameters`, with the one that was perhaps meant: `pge (page?), colour`. A field that is not known
-      in a body is refused.
-    * With `Accept-Encoding: gzip` a case, its journal and the list of cases come compressed. The ETag is the same.
-    * Nothing is ever half applied.
+    * The token identifies the caller and the URL identifies the partnership. Permissions come from the
+      caller's appointments. A resource in another partnership gets the same response as one that does not exist.
+    * Dates are in Europe/London (`2026-01-14`). Timestamps include their offset (`2026-01-14T09:15:00Z`) and
+      have microsecond precision. Input must be in the years 1900 to 2150; calculated dates can be later.
+    * In requests, a short text is one line of at most 200 characters, and a narrative has at most 20,000.
+    * Absent values are omitted; responses never contain null.
+    * Operations that depend on the state that the caller saw require its ETag as `If-Match` (optimistic locking).
+    * An `Idempotency-Key` makes a request safe to retry.
+    * Unknown query parameters are ignored and listed in the response header `Candour-Unknown-Parameters`, with
+      a suggested spelling: `pge (page?), colour`. Unknown fields in a request body are rejected.
+    * With `Accept-Encoding: gzip`, a case, its journal and the case list are compressed. The ETag is the same.
+    * Every request is atomic.
 servers:
   - url: /api
 security:
   - signIn: []
 tags:
   - name: partnerships
-    description: Where the signed-in person holds something, and by which framework it works.
+    description: The caller's partnerships and their frameworks.
   - name: cases
-    description: Referral, assessment, entries and journal.
+    description: Referrals, case assessments and journal entries.
   - name: meetings
-    description: Meetings of bodies, with items, attendance, quorum and decisions.
+    description: Meetings of bodies, with agenda items, attendance, quorum and decisions.
   - name: scrutiny
-    description: What an independent scrutineer reads across the partnerships that appointed them.
+    description: Reports and audit samples across the partnerships that appointed an independent scrutineer.
   - name: record
-    description: Exports and proofs that can be checked without this service, signed heads and keys.
+    description: "The audit trail: exports and proofs that can be verified offline, signed tree heads and public keys."
   - name: people
-    description: The people of a partnership, what they hold, and the partnership's own journal.
+    description: A partnership's people, their roles and the partnership journal.
   - name: retention
-    description: What is past the time for which the policy keeps it, holds, and erasing a whole record.
+    description: Records due for disposal, legal holds and erasure of whole records.
   - name: subject-access
-    description: Finding what is held about a person, and downloading it as a bundle.
+    description: Finding the data held about a person and downloading it as a bundle.
   - name: callbacks
-    description: Programs that are told when a case changes.
+    description: Webhooks that notify other systems when a case changes.
   - name: policy
-    description: Drafts of a partnership's policy, their approval, and its versions side by side.
+    description: Policy drafts, approval and version comparison.
   - name: operator
-    description: Opening and closing partnerships. For whoever runs the service, and for nobody else.
+    description: Creating and closing partnerships. Operators only.
   - name: about
-    description: This description and what each problem means.
+    description: This OpenAPI specification and the problem types.
 
 paths:
   /partnerships:
     get:
       operationId: listPartnerships
       tags: [partnerships]
-      summary: The partnerships in which the signed-in person holds something
+      summary: List the partnerships in which the caller has a role
       responses:
         "200":
-          description: All of them, by name.
+          description: The partnerships, sorted by name.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Partnerships" }
@@ -73,15 +70,15 @@ paths:
     post:
       operationId: comeIn
       tags: [people]
-      summary: Come into a partnership by the link of an invitation
+      summary: Accept an invitation to a partnership
       description: |
-        The caller is from then on the person whom the link was made for, and holds what was appointed for them. The link
-        then works no more; for the caller the same again changes nothing.
+        Links the caller's account to the invited person and grants that person's roles. The link works once;
+        repeating the request as the same caller changes nothing.
 
-        If the invitation names an email address, the token must have the same `email` (in any case) with `email_verified`
-        true. Otherwise the caller has no access until the business unit confirms the account (`confirm-account`). The response
-        is then 202, or 422 with that reason if `Candour-Description` is missing or earlier than 2026-12-26. Repeat the request
-        to learn the decision: 200 once confirmed, 422 once declined.
+        If the invitation names an email address, the token must have the same `email` (case-insensitive) with
+        `email_verified` true. Otherwise the caller has no access until the business unit confirms the account
+        (`confirm-account`). The response is then 202, or 422 with that reason if `Candour-Description` is missing or
+        earlier than 2026-12-26. Repeat the request to learn the decision: 200 once confirmed, 422 once declined.
       requestBody:
         required: true
         content:
@@ -89,11 +86,11 @@ paths:
             schema: { $ref: "#/components/schemas/LinkReceived" }
             examples:
               link:
-                summary: As it stands in the mail
+                summary: The link from the email
                 value: { link: "https://candour.example.org/join/ashmere/mJ3cW1x0mQk7Jm0cG1Z5Yw8b2r4t6u8i0o2p4a6s8d0" }
       responses:
         "200":
-          description: They have come in.
+          description: The invitation was accepted.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/JoinedPartnership" }
@@ -113,10 +110,10 @@ paths:
     get:
       operationId: listOpenedPartnerships
       tags: [operator]
-      summary: Every partnership of the service by name, and nothing of what it does
+      summary: List all partnerships by name, without their data
       responses:
         "200":
-          description: All of them, by name.
+          description: The partnerships, sorted by name.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/OpenedPartnerships" }
@@ -126,10 +123,10 @@ paths:
     post:
       operationId: openPartnership
       tags: [operator]
-      summary: Open a partnership
+      summary: Create a partnership
       description: |
-        It is open at once, with the first version of its policy from a template. The link is for the person who runs it
-        first: it works once, and is answered this once.
+        The partnership is available immediately, with its first policy version created from a template. The response
+        contains a single-use invitation link for its first administrator, which is returned only once.
       requestBody:
         required: true
         content:
@@ -137,11 +134,11 @@ paths:
             schema: { $ref: "#/components/schemas/PartnershipToOpen" }
             examples:
               children:
-                summary: One that begins with the national core for children
+                summary: Start from the national core template for children
                 value: { name: Ashmere Safeguarding Partnership, region: england-and-wales, template: children, person: Jo Hartley, agency: council, post: business-manager }
       responses:
         "201":
-          description: The link for whoever runs it first.
+          description: The invitation link for the first administrator.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/FirstLink" }
@@ -158,8 +155,8 @@ paths:
     post:
       operationId: makeFirstLink
       tags: [operator]
-      summary: Make a new link for whoever runs the partnership first
-      description: It ends the one before. Once somebody has come in there is none.
+      summary: Create a new invitation link for the first administrator
+      description: Invalidates the previous link. Not available once an invitation has been accepted.
       responses:
         "201":
           description: The new link.
@@ -175,8 +172,8 @@ paths:
     post:
       operationId: closePartnership
       tags: [operator]
-      summary: Close a partnership, or open it again
-      description: Nobody writes in a closed one, and everybody reads as before. The same again changes nothing.
+      summary: Close or reopen a partnership
+      description: A closed partnership is read-only. Repeating the request changes nothing.
       requestBody:
         required: true
         content:
@@ -184,11 +181,11 @@ paths:
             schema: { $ref: "#/components/schemas/PartnershipClosing" }
             examples:
               close:
-                summary: Close it
+                summary: Close the partnership
                 value: { closed: true }
       responses:
         "200":
-          description: How it is now.
+          description: The updated partnership.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PartnershipClosing" }
@@ -205,10 +202,10 @@ paths:
     get:
       operationId: getDesk
       tags: [partnerships]
-      summary: What the signed-in person holds in a partnership
+      summary: Get the caller's roles in a partnership
       responses:
         "200":
-          description: Their capacities in words, and the framework in force today.
+          description: The caller's roles as text, and the framework in force today.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Desk" }
@@ -221,7 +218,7 @@ paths:
     get:
       operationId: listFrameworks
       tags: [partnerships]
-      summary: Every published version of the partnership's framework
+      summary: List the published framework versions
       responses:
         "200":
           description: Oldest first.
@@ -242,10 +239,10 @@ paths:
     get:
       operationId: getFramework
       tags: [partnerships]
-      summary: One version with its text as published
+      summary: Get a framework version with its published text
       responses:
         "200":
-          description: The version and its text in YAML.
+          description: The version and its YAML text.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Framework" }
@@ -258,10 +255,11 @@ paths:
     post:
       operationId: tryFramework
       tags: [partnerships]
-      summary: Try a framework with its examples; nothing is stored
+      summary: Validate a framework and run its examples (dry run)
       description: |
-        The document is read and checked as for publishing, and each of its examples is played by the engine. The answer lists
-        every defect with its place, and what came of every example. An example that does not hold is no failure of the request.
+        Validates the document as for publishing and runs each example. Nothing is stored. The response lists every
+        validation error with its location, and the result of every example. A failing example does not fail the
+        request.
       requestBody:
         required: true
         content:
@@ -269,7 +267,7 @@ paths:
             schema: { type: string, description: "A framework in YAML, at most 1 MB." }
       responses:
         "200":
-          description: Every defect and what came of every example.
+          description: The validation errors and the result of each example.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Trial" }
@@ -283,11 +281,11 @@ paths:
     post:
       operationId: tryText
       tags: [policy]
-      summary: Try a text of your own on every running case
+      summary: Start a dry run of a policy text on all live cases
       description: |
-        For the business unit; 404 for others. What would be proposed with it is tried: what versions have changed since the text was
-        taken is in it. It goes on after the answer: read the same address until `state` is no longer `running`. Nothing changes for any
-        case, and no draft comes of it. The next text that you try takes its place.
+        Business unit only; 404 for others. As in a proposal, the text is first merged with the changes in versions
+        published since its base version. Runs in the background: poll the same URL until `state` is no longer
+        `running`. No case is changed and no draft is created. The caller's next dry run replaces this one.
       requestBody:
         required: true
         content:
@@ -295,7 +293,7 @@ paths:
             schema: { type: string, description: "The whole document in YAML, at most 1 MB." }
       responses:
         "202":
-          description: It has begun.
+          description: The background job has started.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -309,10 +307,10 @@ paths:
     get:
       operationId: getTriedText
       tags: [policy]
-      summary: What your text would change for the running cases
+      summary: Get the dry run results for the caller's policy text
       responses:
         "200":
-          description: How far it has come, and what it found.
+          description: The progress and results.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -330,7 +328,7 @@ paths:
     post:
       operationId: tryExamples
       tags: [partnerships]
-      summary: Play examples against a published version; nothing is stored
+      summary: Run examples against a published version (dry run)
       requestBody:
         required: true
         content:
@@ -338,7 +336,7 @@ paths:
             schema: { type: string, description: "A document with partnership and examples, at most 1 MB." }
       responses:
         "200":
-          description: Every defect and what came of every example.
+          description: The validation errors and the result of each example.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Trial" }
@@ -357,14 +355,14 @@ paths:
     get:
       operationId: getPolicy
       tags: [partnerships]
-      summary: One version in plain words, each statement with its rule
+      summary: Get a framework version in plain English
       description: |
-        What the service works by, said in words for people who know the partnership's documents. Every statement stands below the
-        rule it rests on, with the rule's words, its place in the document, its level, and the reading taken where the document is
-        unclear. As data, or in Markdown when `Accept` asks for `text/markdown`.
+        Describes the rules that the service applies, for readers who know the partnership's documents. Each statement
+        appears under its rule, with the rule's wording, source and level, and the interpretation used where the
+        document is unclear. Returns JSON, or Markdown if `Accept` requests `text/markdown`.
       responses:
         "200":
-          description: The policy in words.
+          description: The policy in plain English.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Policy" }
@@ -385,13 +383,13 @@ paths:
     post:
       operationId: tryOnCases
       tags: [partnerships]
-      summary: Try a version on every running case
+      summary: Start a dry run of a version on all live cases
       description: |
-        For the business unit; 404 for others. It goes on after the answer: read the same address until `state` is no longer
-        `running`. Nothing changes for any case.
+        Business unit only; 404 for others. Runs in the background: poll the same URL until `state` is no longer
+        `running`. No case is changed.
       responses:
         "202":
-          description: It has begun.
+          description: The background job has started.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -402,13 +400,13 @@ paths:
     get:
       operationId: getTriedOnCases
       tags: [partnerships]
-      summary: What a version would change for the running cases
+      summary: Get the dry run results for a version
       description: |
-        For the business unit and who scrutinises; 404 for others, and where nobody has tried it. All cases are counted. Those
-        that do not open for the caller are in `others` and in no list.
+        Business unit and scrutineers only; 404 for others, or if there has been no dry run. All cases are counted.
+        Cases that the caller cannot access are counted in `others` and not listed.
       responses:
         "200":
-          description: How far it has come, and what it found.
+          description: The progress and results.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -426,10 +424,10 @@ paths:
     post:
       operationId: stopTrying
       tags: [partnerships]
-      summary: Stop trying a version; what was found until then stays
+      summary: Stop a dry run and keep the results so far
       responses:
         "200":
-          description: How far it had come.
+          description: The progress when the job stopped.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -447,10 +445,10 @@ paths:
     post:
       operationId: moveCases
       tags: [partnerships]
-      summary: Let running cases go by the version in force
+      summary: Migrate live cases to the version in force
       description: |
-        For the business unit, once the version was tried on the running cases. Each case goes by it from an entry of its own,
-        one after the other, after the answer. What was judged stays judged by the version of then.
+        Business unit only, after a dry run of the version on the live cases. Cases are migrated one at a time in the
+        background, each by its own journal entry. Earlier entries are not re-evaluated under the new version.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -463,11 +461,11 @@ paths:
                 summary: Two cases
                 value: { cases: [KE-2026-0007, KE-2026-0012] }
               all:
-                summary: All that can
+                summary: All eligible cases
                 value: {}
       responses:
         "202":
-          description: It has begun.
+          description: The background job has started.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Moves" }
@@ -483,11 +481,11 @@ paths:
     get:
       operationId: getMoves
       tags: [partnerships]
-      summary: How far cases have come to go by a version
-      description: For the business unit and who scrutinises; 404 for others.
+      summary: Get the progress of a case migration
+      description: Business unit and scrutineers only; 404 for others.
       responses:
         "200":
-          description: The last time that cases were moved to it.
+          description: The most recent migration to this version.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Moves" }
@@ -505,10 +503,10 @@ paths:
     post:
       operationId: stopMoving
       tags: [partnerships]
-      summary: Leave the cases that still wait on their version
+      summary: Stop a case migration, leaving the remaining cases on their version
       responses:
         "200":
-          description: How far it had come.
+          description: The progress when the job stopped.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Moves" }
@@ -521,10 +519,10 @@ paths:
     get:
       operationId: listDrafts
       tags: [policy]
-      summary: Every draft of the partnership's policy
+      summary: List the policy drafts
       responses:
         "200":
-          description: The newest first; none for whoever neither writes, approves nor scrutinises them.
+          description: Newest first. Empty unless the caller writes, approves or scrutinises drafts.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Drafts" }
@@ -534,7 +532,7 @@ paths:
     post:
       operationId: beginDraft
       tags: [policy]
-      summary: Begin a draft; one is open at a time
+      summary: Create a draft (only one can be open at a time)
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -547,7 +545,7 @@ paths:
         "201":
           description: The draft with its text.
           headers:
-            Location: { description: Where the draft is., schema: { type: string } }
+            Location: { description: The path of the draft., schema: { type: string } }
             ETag: { $ref: "#/components/headers/ETag" }
           content:
             application/json:
@@ -567,7 +565,7 @@ paths:
     get:
       operationId: getDraft
       tags: [policy]
-      summary: A draft with its text, its defects and every save
+      summary: Get a draft with its text, validation errors and revisions
       responses:
         "200": { $ref: "#/components/responses/DraftNow" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
@@ -577,7 +575,7 @@ paths:
     post:
       operationId: actOnDraft
       tags: [policy]
-      summary: Undo a change, set the draft aside, take it up again, bring it up to date, or throw it away
+      summary: Undo a change, or set aside, resume, update or delete a draft
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -604,10 +602,10 @@ paths:
     put:
       operationId: writeDraft
       tags: [policy]
-      summary: Write the text of a draft
+      summary: Save the text of a draft
       description: |
-        The text was made from the revision whose ETag is sent. What others saved meanwhile stays; only where both changed one part
-        nothing is saved, and the answer says which.
+        Send the ETag of the revision that the text is based on. Changes saved by others since then are merged. If
+        both changed the same part, nothing is saved and the response identifies the conflict.
       parameters:
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/idempotencyKey"
@@ -636,10 +634,10 @@ paths:
     put:
       operationId: writeDraftExamples
       tags: [policy]
-      summary: Write the examples beside a draft
+      summary: Save the examples of a draft
       description: |
-        The text was made from the revision whose ETag is sent. What others saved meanwhile stays; only where both changed one part
-        nothing is saved, and the answer says which.
+        Send the ETag of the revision that the text is based on. Changes saved by others since then are merged. If
+        both changed the same part, nothing is saved and the response identifies the conflict.
       parameters:
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/idempotencyKey"
@@ -668,13 +666,14 @@ paths:
     post:
       operationId: tryDraft
       tags: [policy]
-      summary: Try a draft on every running case
+      summary: Start a dry run of a draft on all live cases
       description: |
-        For the business unit; 404 for others. It goes on after the answer: read the same address until `state` is no longer
-        `running`. Nothing changes for any case. `sha256` is that of the text that is tried. A draft with a defect is tried on none.
+        Business unit only; 404 for others. Runs in the background: poll the same URL until `state` is no longer
+        `running`. No case is changed. `sha256` is the hash of the text being tested. A draft with validation errors
+        is not run on any case.
       responses:
         "202":
-          description: It has begun.
+          description: The background job has started.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -685,10 +684,10 @@ paths:
     get:
       operationId: getTriedDraft
       tags: [policy]
-      summary: What a draft would change for the running cases
+      summary: Get the dry run results for a draft
       responses:
         "200":
-          description: How far it has come, and what it found.
+          description: The progress and results.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunningCases" }
@@ -701,13 +700,13 @@ paths:
     get:
       operationId: getSandbox
       tags: [policy]
-      summary: The sandbox in which the partnership tries its policy
+      summary: Get the partnership's sandbox
       description: |
-        404 where none is open. What is done in it is asked for by its id, as in any other partnership: the caller is there whom they
-        play, and nobody else.
+        Returns 404 if no sandbox is open. Use the sandbox id like any partnership id. In the sandbox, the caller acts
+        only as the person they have selected.
       responses:
         "200":
-          description: Its clock, its text and its people.
+          description: The sandbox's clock, policy and people.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sandbox" }
@@ -717,10 +716,10 @@ paths:
     post:
       operationId: openSandbox
       tags: [policy]
-      summary: Open a new sandbox
+      summary: Create a sandbox
       description: |
-        For the business unit; 404 for others. It goes by the newest save of the draft that is named, which must have no defect, or
-        else by the policy in force. The caller plays the first of those who run it.
+        Business unit only; 404 for others. The sandbox uses the latest revision of the given draft, which must be
+        valid, or otherwise the policy in force. The caller acts as the first member of its business unit.
       requestBody:
         required: true
         content:
@@ -728,14 +727,14 @@ paths:
             schema: { $ref: "#/components/schemas/SandboxToOpen" }
             examples:
               inForce:
-                summary: By the policy in force
+                summary: Use the policy in force
                 value: {}
               draft:
-                summary: By a draft
+                summary: Use a draft
                 value: { draft: 01kd6w3y8rq3n9v4t5b6c7d8e9 }
       responses:
         "201":
-          description: It is open.
+          description: The sandbox was created.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sandbox" }
@@ -753,8 +752,8 @@ paths:
     post:
       operationId: forwardSandbox
       tags: [policy]
-      summary: Put the clock of the sandbox forward
-      description: It never goes back. The next thing due is that of whom the caller plays.
+      summary: Advance the sandbox clock
+      description: The clock never goes back. The next deadline means that of the person the caller is acting as.
       requestBody:
         required: true
         content:
@@ -763,7 +762,7 @@ paths:
             example: { forward: next-due }
       responses:
         "200":
-          description: The sandbox as it is then.
+          description: The updated sandbox.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sandbox" }
@@ -779,7 +778,7 @@ paths:
     post:
       operationId: playInSandbox
       tags: [policy]
-      summary: Be another of the people of the sandbox
+      summary: Act as a different person in the sandbox
       requestBody:
         required: true
         content:
@@ -788,7 +787,7 @@ paths:
             example: { plays: business-manager }
       responses:
         "200":
-          description: The sandbox, where the caller is that person from now on.
+          description: The sandbox, with the caller now acting as that person.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sandbox" }
@@ -806,10 +805,10 @@ paths:
       operationId: closeSandbox
       tags: [policy]
       summary: Close the sandbox
-      description: For the business unit. Nobody enters it any more. 404 where none is open.
+      description: Business unit only. The sandbox can no longer be accessed. Returns 404 if none is open.
       responses:
         "200":
-          description: It is closed.
+          description: The sandbox was closed.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PartnershipClosing" }
@@ -823,10 +822,10 @@ paths:
     post:
       operationId: sendDraft
       tags: [policy]
-      summary: Send a draft for approval as the next version
+      summary: Submit a draft for approval as the next version
       description: |
-        Its number, its day and what has changed are written into the text, and every example is played. A draft with a defect or an
-        example that does not hold is refused, with all of them.
+        Writes the version number, start date and change summary into the text, and runs every example. A draft with
+        validation errors or failing examples is refused, and the response lists them all.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -837,7 +836,7 @@ paths:
             example: { revision: 4, inForceFrom: "2026-04-01", summary: The quorum gains the health partner. }
       responses:
         "200":
-          description: How the version stands now.
+          description: The current status of the version.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyVersion" }
@@ -856,11 +855,11 @@ paths:
     post:
       operationId: proposeText
       tags: [policy]
-      summary: Send a text of your own for approval as the next version
+      summary: Submit a policy text for approval as the next version
       description: |
-        It is made on the version that holds until its day: what versions have changed since the text was taken stays. From which one it
-        was taken, its `version` says, or else the text itself. What would be undone is refused, with each sentence, unless `undoes` is
-        true. Refused, it leaves nothing behind.
+        The text is merged into the version in force up to its start date, preserving changes published since its base
+        version. The base is taken from its `version`, or inferred from the text. Unless `undoes` is true, a text that
+        would revert changes is refused, with each affected sentence. A refused proposal stores nothing.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -871,7 +870,7 @@ paths:
             example: { text: "partnership: kent ...", inForceFrom: "2026-04-01", summary: The quorum gains the health partner. }
       responses:
         "200":
-          description: How the version stands now.
+          description: The current status of the version.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyVersion" }
@@ -895,7 +894,7 @@ paths:
     get:
       operationId: getProposal
       tags: [policy]
-      summary: A version, and whether it waits for approval
+      summary: Get a version and its approval status
       responses:
         "200":
           description: The version, with the hash of the text that is to be approved.
@@ -916,10 +915,11 @@ paths:
     post:
       operationId: answerProposal
       tags: [policy]
-      summary: Approve exactly that text, or return it with the reason
+      summary: Approve a proposed text, or return it with a reason
       description: |
-        By somebody who never wrote in it: whom the version in force names, else somebody else of the business unit. People are known by
-        their accounts; whether two accounts are one person's cannot be known, so an approval under the name of somebody who wrote in it is marked.
+        The approver must not have contributed to the text. They are the approver named by the version in force, or
+        otherwise another member of the business unit. The service cannot tell whether two accounts belong to one
+        person, so it flags an approval made under a contributor's name.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -930,7 +930,7 @@ paths:
             example: { answer: approve, sha256: 0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f }
       responses:
         "200":
-          description: How the version stands now.
+          description: The current status of the version.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyVersion" }
@@ -948,10 +948,10 @@ paths:
     post:
       operationId: confirmReading
       tags: [policy]
-      summary: Confirm how the policy in force reads a rule
+      summary: Confirm the interpretation of a rule in the policy in force
       description: |
-        Where a source is unclear, a rule says which reading was taken (`assumed`). The business unit confirms it; the partnership's own
-        record keeps who did and when. Confirmed again, nothing changes.
+        Where a source is unclear, the rule states its interpretation (`assumed`). The business unit confirms it, and
+        the partnership journal records who did so and when. Confirming again changes nothing.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -962,7 +962,7 @@ paths:
             example: { rule: NC-12 }
       responses:
         "200":
-          description: The version whose reading it is.
+          description: The version that contains the interpretation.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyVersion" }
@@ -980,13 +980,13 @@ paths:
     get:
       operationId: getPolicyUpdate
       tags: [policy]
-      summary: A newer bundled version of the partnership's framework, with its differences
+      summary: Get the available update to the bundled framework, with its differences
       description: >
-        An upgrade of the service never changes a policy. To take the offer, begin a draft with
-        `bundled` and send it for approval. For those who write, approve or scrutinise drafts.
+        Upgrading the service never changes a policy. To apply the update, create a draft with `bundled` and submit it
+        for approval. For users who write, approve or scrutinise drafts.
       responses:
         "200":
-          description: The offer, if there is one.
+          description: The update, if there is one.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyUpdate" }
@@ -1000,11 +1000,11 @@ paths:
     get:
       operationId: listTemplates
       tags: [policy]
-      summary: The templates that ship with the service
-      description: A draft can begin with one, and a version can be compared with one.
+      summary: List the bundled templates
+      description: A template can be used to start a draft, or compared with a version.
       responses:
         "200":
-          description: First the one that the partnership's policy began with.
+          description: The template that the partnership started from is listed first.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyTemplates" }
@@ -1017,21 +1017,21 @@ paths:
       - name: template
         in: path
         required: true
-        description: A template, as the list of them names it.
+        description: A template id from the template list.
         schema: { type: string, example: children }
     get:
       operationId: compareWithTemplate
       tags: [policy]
-      summary: What a version says otherwise than a template, in sentences
-      description: The partnership's own name, region and day are filled into the template first.
+      summary: Compare a version with a template, sentence by sentence
+      description: The partnership's name, region and date are inserted into the template first.
       parameters:
         - name: version
           in: query
-          description: The number of the version. Without it, the one in force.
+          description: The version number. Defaults to the version in force.
           schema: { type: integer, minimum: 1 }
       responses:
         "200":
-          description: Each sentence that differs, as the template has it and as the version has it.
+          description: Each sentence that differs, in the template and in the version.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/TemplateCompared" }
@@ -1051,7 +1051,7 @@ paths:
     post:
       operationId: withdrawFramework
       tags: [policy]
-      summary: Withdraw a version before its day
+      summary: Withdraw a version before it takes effect
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1062,7 +1062,7 @@ paths:
             example: { reason: The agencies need more time. }
       responses:
         "200":
-          description: How the version stands now.
+          description: The current status of the version.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PolicyVersion" }
@@ -1085,15 +1085,15 @@ paths:
     get:
       operationId: compareFrameworks
       tags: [policy]
-      summary: What a version says otherwise than another, in sentences
+      summary: Compare two versions, sentence by sentence
       parameters:
         - name: with
           in: query
-          description: The number of the other version. Without it, the version that this one changes.
+          description: The number of the other version. Defaults to the version that this one changes.
           schema: { type: integer, minimum: 1 }
       responses:
         "200":
-          description: Each sentence that differs, as it was and as it is.
+          description: Each sentence that differs, before and after.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/VersionsCompared" }
@@ -1121,7 +1121,7 @@ paths:
             example: { text: "Zoe O'Brien" }
       responses:
         "200":
-          description: One page of up to 25 cases and 25 meetings, the newest first. Cases found by name come before those found by text.
+          description: One page of up to 25 cases and 25 meetings, newest first. Cases found by name come before those found by text.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/FoundCases" }
@@ -1140,8 +1140,8 @@ paths:
       tags: [subject-access]
       summary: Search for a person
       description: >
-        Searches cases, returns, minutes, file names, the caller's own notes and the partnership's people.
-        For the business unit only. Recorded in the access log, without the names.
+        Searches cases, returns, minutes, file names, the caller's own notes and the partnership's people. Business
+        unit only. Recorded in the access log, without the names.
       requestBody:
         required: true
         content:
@@ -1169,8 +1169,8 @@ paths:
       tags: [subject-access]
       summary: List the files and names in a selection
       description: >
-        Use it to choose files to leave out and names to redact.
-        For the business unit only. Recorded in the access log, without the names.
+        Use it to choose files to leave out and names to redact. Business unit only. Recorded in the access log,
+        without the names.
       requestBody:
         required: true
         content:
@@ -1198,8 +1198,8 @@ paths:
       tags: [subject-access]
       summary: Download the full bundle
       description: >
-        An index, a Word document for each record, and the attachments. Nothing is redacted.
-        For the business unit only. Recorded in the access log, without the names.
+        An index, a Word document for each record, and the attachments. Nothing is redacted. Business unit only.
+        Recorded in the access log, without the names.
       requestBody:
         required: true
         content:
@@ -1227,8 +1227,8 @@ paths:
       tags: [subject-access]
       summary: Download the redacted copy
       description: >
-        The same documents without the chosen names. Attachments are left out and listed in the index.
-        For the business unit only. Recorded in the access log, without the names.
+        The same documents without the chosen names. Attachments are left out and listed in the index. Business unit
+        only. Recorded in the access log, without the names.
       requestBody:
         required: true
         content:
@@ -1254,10 +1254,11 @@ paths:
     post:
       operationId: findReferredBefore
       tags: [cases]
-      summary: Whether the same person seems to have been referred before
+      summary: Check whether a person may have been referred before
       description: >
-        Send the facts of a referral before you make it. It finds cases about somebody of that name and no other day of
-        birth, among those that open for the caller. The access log of each case found records a search. Takes at most 256 kB.
+        Send the facts of a referral before making it. Searches the cases that the caller can access for a subject
+        with that name and no conflicting date of birth. The access log of each case found records a search. Maximum
+        body size: 256 kB.
       requestBody:
         required: true
         content:
@@ -1266,7 +1267,7 @@ paths:
             example: { facts: { subject-name: "Zoe O'Brien" } }
       responses:
         "200":
-          description: Those cases; none where the facts name nobody.
+          description: The matching cases. Empty if the facts contain no name.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/FoundCases" }
@@ -1283,22 +1284,22 @@ paths:
     get:
       operationId: getWork
       tags: [cases]
-      summary: What is due, soonest first
+      summary: List the tasks that are due, soonest first
       parameters:
         - name: mine
           in: query
-          description: Only what the signed-in person owes.
+          description: Only the caller's own tasks.
           schema: { type: boolean, default: false }
         - name: capped
           in: query
           description: >-
-            Count no further than 1,000, or the page after this one, so that the answer is as quick with
-            any number of cases. A count of 1,001 then means more than 1,000, and `more` says the same of `total`.
+            Stops counting at 1,000, or at the page after this one, so that response time does not depend on the
+            number of cases. A count of 1,001 then means more than 1,000, and `more` indicates the same for `total`.
           schema: { type: boolean, default: false }
         - $ref: "#/components/parameters/page"
       responses:
         "200":
-          description: A page of what is due, with counts and the meetings ahead.
+          description: A page of tasks, with counts and upcoming meetings.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Work" }
@@ -1312,13 +1313,13 @@ paths:
     get:
       operationId: getCasesSheet
       tags: [cases]
-      summary: The cases as a spreadsheet
-      description: All that open for the signed-in person, the newest first.
+      summary: Export cases as a spreadsheet
+      description: All cases that the caller can access, newest first.
       parameters:
-        - { name: text, in: query, description: Only cases whose reference begins with this., schema: { type: string, default: "" } }
+        - { name: text, in: query, description: Only cases whose reference starts with this text., schema: { type: string, default: "" } }
       responses:
         "200":
-          description: An Excel workbook, to be saved.
+          description: An Excel workbook, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -1333,14 +1334,14 @@ paths:
     get:
       operationId: getDeadlinesSheet
       tags: [cases]
-      summary: What is due as a spreadsheet
-      description: All of it, the soonest first.
+      summary: Export deadlines as a spreadsheet
+      description: All deadlines, soonest first.
       parameters:
-        - { name: mine, in: query, description: Only what the signed-in person owes., schema: { type: boolean, default: false } }
-        - { name: due, in: query, description: By when., schema: { type: string, enum: [all, overdue, week], default: all } }
+        - { name: mine, in: query, description: Only the caller's own tasks., schema: { type: boolean, default: false } }
+        - { name: due, in: query, description: Filter by when they are due., schema: { type: string, enum: [all, overdue, week], default: all } }
       responses:
         "200":
-          description: An Excel workbook, to be saved.
+          description: An Excel workbook, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -1355,16 +1356,16 @@ paths:
     get:
       operationId: getActionsSheet
       tags: [cases]
-      summary: What is to change after reviews as a spreadsheet
-      description: Each case that is shown says that it was read.
+      summary: Export actions from reviews as a spreadsheet
+      description: Recorded in the access log of each case included.
       parameters:
-        - { name: agency, in: query, description: The agency that owes them., schema: { type: string, maxLength: 200 } }
-        - { name: type, in: query, description: The type of review that they came from., schema: { type: string, maxLength: 200 } }
-        - { name: which, in: query, description: How far they have come., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
-        - { name: text, in: query, description: Words that they hold., schema: { type: string, maxLength: 200 } }
+        - { name: agency, in: query, description: Filter by responsible agency., schema: { type: string, maxLength: 200 } }
+        - { name: type, in: query, description: Filter by review type., schema: { type: string, maxLength: 200 } }
+        - { name: which, in: query, description: Filter by status., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
+        - { name: text, in: query, description: Filter by text., schema: { type: string, maxLength: 200 } }
       responses:
         "200":
-          description: An Excel workbook, to be saved.
+          description: An Excel workbook, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -1379,14 +1380,14 @@ paths:
     get:
       operationId: getFiguresSheet
       tags: [scrutiny]
-      summary: The figures of a period as a spreadsheet
-      description: What its reviews come to by kind, and one by one. For who scrutinises there or holds a post of the business unit; 404 for others.
+      summary: Export the statistics for a period as a spreadsheet
+      description: The period's reviews, summarised by kind and listed individually. Scrutineers and the business unit only; 404 for others.
       parameters:
-        - { name: from, in: query, description: "The first day on which a referral was received; unless given, a year before the last.", schema: { type: string, format: date } }
-        - { name: to, in: query, description: The last such day; today unless given., schema: { type: string, format: date } }
+        - { name: from, in: query, description: "The earliest date of referral. Defaults to a year before the end of the period.", schema: { type: string, format: date } }
+        - { name: to, in: query, description: The latest date of referral. Defaults to today., schema: { type: string, format: date } }
       responses:
         "200":
-          description: An Excel workbook, to be saved.
+          description: An Excel workbook, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -1399,22 +1400,22 @@ paths:
     get:
       operationId: compare
       tags: [scrutiny]
-      summary: Partnerships side by side, in shared terms
+      summary: Compare partnerships using common categories
       description: >
-        The partnerships in which the signed-in person holds a post that scrutinises; 404 when there
-        is none. Numbers from 1 to 4 are withheld. Each partnership's record says that it was read.
+        Covers the partnerships in which the caller is a scrutineer; 404 if there are none. Counts from 1 to 4 are
+        suppressed. Recorded in each partnership's access log.
       parameters:
         - name: from
           in: query
-          description: The first day on which a referral was received; unless given, a year before the last.
+          description: The earliest date of referral. Defaults to a year before the end of the period.
           schema: { type: string, format: date }
         - name: to
           in: query
-          description: The last such day; today unless given.
+          description: The latest date of referral. Defaults to today.
           schema: { type: string, format: date }
       responses:
         "200":
-          description: One row for each kind of review of each partnership.
+          description: One row per partnership and kind of review.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ScrutinyFigures" }
@@ -1429,20 +1430,20 @@ paths:
     get:
       operationId: listReviews
       tags: [scrutiny]
-      summary: The reviews behind the figures of one partnership
-      description: For who scrutinises there or holds a post of the business unit; 404 for others.
+      summary: List the reviews behind a partnership's statistics
+      description: Scrutineers and the business unit only; 404 for others.
       parameters:
         - name: from
           in: query
-          description: The first day on which a referral was received; unless given, a year before the last.
+          description: The earliest date of referral. Defaults to a year before the end of the period.
           schema: { type: string, format: date }
         - name: to
           in: query
-          description: The last such day; today unless given.
+          description: The latest date of referral. Defaults to today.
           schema: { type: string, format: date }
       responses:
         "200":
-          description: The reviews, one by one.
+          description: The individual reviews.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ScrutinyReviews" }
@@ -1457,11 +1458,11 @@ paths:
     get:
       operationId: listSamples
       tags: [scrutiny]
-      summary: The samples that were drawn for audits, the newest first
-      description: For who scrutinises there or holds a post of the business unit; 404 for others. The reading is recorded.
+      summary: List audit samples, newest first
+      description: Scrutineers and the business unit only; 404 for others. Recorded in the access log.
       responses:
         "200":
-          description: The samples, each with all that is needed to draw it again but its cases, as far as it is shown to the caller.
+          description: The samples, without their cases. Each has the parameters needed to reproduce it, as far as the caller may see them.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Samples" }
@@ -1473,9 +1474,9 @@ paths:
       tags: [scrutiny]
       summary: Draw a sample of cases for an audit
       description: |
-        For who scrutinises there. Each case there is to draw from has a number: SHA-256 of the seed, a space and its
-        reference. Those with the lowest numbers are drawn. It is an entry of the partnership's own journal, which nobody
-        takes back. Where there is no case to draw from it is refused.
+        Scrutineers only. Each eligible case is ranked by the SHA-256 of the seed, a space and its reference, and the
+        lowest are selected. The sample is recorded in the partnership journal and cannot be withdrawn. Refused if
+        there are no eligible cases.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1485,13 +1486,13 @@ paths:
             schema: { $ref: "#/components/schemas/SampleToDraw" }
             examples:
               rapid-reviews:
-                summary: Seven of the cases of a year that have a rapid review
+                summary: Seven of one year's cases with a rapid review
                 value: { from: "2025-04-01", to: "2026-03-31", concept: rapid review, size: 7, seed: "48213377" }
       responses:
         "201":
-          description: The sample. `Location` is its address.
+          description: The sample. `Location` is its URL.
           headers:
-            Location: { schema: { type: string, format: uri-reference }, description: "The address of the sample, as a path of this service." }
+            Location: { schema: { type: string, format: uri-reference }, description: "The path of the sample." }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sample" }
@@ -1511,19 +1512,18 @@ paths:
       - name: place
         in: path
         required: true
-        description: The place of its entry in the partnership's own journal.
+        description: The sequence number of the sample's entry in the partnership journal.
         schema: { type: integer, format: int64, minimum: 1 }
     get:
       operationId: getSample
       tags: [scrutiny]
-      summary: A sample with its cases, and what drawing it again finds
+      summary: Get a sample with its cases and the result of repeating the draw
       description: |
-        For who scrutinises there or holds a post of the business unit; 404 for others. It is recorded in each of its
-        cases that this was read. Where the cases there are to draw from are not the same as then, it is not drawn again:
-        that would be another sample.
+        Scrutineers and the business unit only; 404 for others. Recorded in the access log of each sampled case. If
+        the set of eligible cases has changed, the draw is not repeated, because it would produce a different sample.
       responses:
         "200":
-          description: The cases that were drawn and open for the caller, in the order of the draw.
+          description: The sampled cases that the caller can access, in draw order.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sample" }
@@ -1537,20 +1537,20 @@ paths:
     get:
       operationId: listCases
       tags: [cases]
-      summary: A page of cases, the newest first, or those that changed
+      summary: List cases, newest first, or read the change feed
       description: |
-        Each answer has a `mark`. Given back as `since` it gets the cases in which something was recorded since, at most 100,
-        and the next mark. While `more` is true there are more to be read at once.
-        Nothing is missed, and a case may come again. `since=0` begins with the first change there was. Once other cases open
-        for the caller, because they hold something else, all that open are told again.
+        Each response has a cursor, `mark`. Send it as `since` to get up to 100 cases with new entries, and the next
+        cursor. While `more` is true, request the next batch immediately. No change is missed, but a case can be
+        repeated. `since=0` starts from the first change. If a change of role alters which cases the caller can
+        access, the feed lists all of them again.
       parameters:
         - name: since
           in: query
-          description: The `mark` of an earlier answer, or 0. It goes without `text` and `page`.
+          description: The `mark` of an earlier response, or 0. Cannot be combined with `text` or `page`.
           schema: { type: string, pattern: "[0-9]{1,18}(-[0-9a-f]{16})?", example: 1042-5f0c1b7e9a3d2468 }
         - name: text
           in: query
-          description: Only cases whose reference begins with this.
+          description: Only cases whose reference starts with this text.
           schema: { type: string, default: "" }
         - $ref: "#/components/parameters/page"
       responses:
@@ -1566,8 +1566,8 @@ paths:
     post:
       operationId: refer
       tags: [cases]
-      summary: Refer, so that a new case begins with its first review
-      description: Takes at most 256 kB.
+      summary: Make a referral, creating a case and its first review
+      description: "Maximum body size: 256 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1584,9 +1584,9 @@ paths:
               happened: "2026-01-14"
       responses:
         "201":
-          description: The case as it now stands. `Location` is its address.
+          description: The new case. `Location` is its URL.
           headers:
-            Location: { schema: { type: string, format: uri-reference }, description: "The address of the case, as a path of this service." }
+            Location: { schema: { type: string, format: uri-reference }, description: "The path of the case." }
             ETag: { $ref: "#/components/headers/ETag" }
           content:
             application/json:
@@ -1607,13 +1607,14 @@ paths:
     get:
       operationId: getReferralForms
       tags: [cases]
-      summary: What a referral asks for
+      summary: Get the referral forms
       description: |
-        By the policy in force today, for each type of review: what belongs into `facts` and into `answers` of a referral, what it
-        takes, whether it is needed, and on what that turns. It may change with the next version of the policy.
+        For each review type in the policy in force today, lists the fields of a referral's `facts` and `answers`:
+        their types, whether they are required and what that depends on. The forms can change with each policy
+        version.
       responses:
         "200":
-          description: A form for each type of review.
+          description: A form for each review type.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ReferralForms" }
@@ -1626,11 +1627,11 @@ paths:
     get:
       operationId: listRetention
       tags: [retention]
-      summary: What is past its time, and what is on hold
-      description: For the business unit; 404 for others. Of cases, those that open for the caller.
+      summary: List records that are due for disposal or on legal hold
+      description: Business unit only; 404 for others. Includes only cases that the caller can access.
       responses:
         "200":
-          description: Both.
+          description: Both lists.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RetentionList" }
@@ -1644,11 +1645,11 @@ paths:
     get:
       operationId: getRetentionOfCase
       tags: [retention]
-      summary: How long a case is kept, its hold, and what erasing it would remove
-      description: For the business unit; 404 for others.
+      summary: Get a case's retention period, legal hold and erasure preview
+      description: Business unit only; 404 for others.
       responses:
         "200":
-          description: How it stands.
+          description: The retention status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Retention" }
@@ -1662,8 +1663,8 @@ paths:
     post:
       operationId: retainCase
       tags: [retention]
-      summary: Put a case on hold, lift the hold, or erase it
-      description: "For the business unit. `do` says which. Takes at most 128 kB."
+      summary: Place or lift a legal hold on a case, or erase it
+      description: "Business unit only. `do` selects the operation. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1673,14 +1674,14 @@ paths:
             schema: { $ref: "#/components/schemas/RetentionEntry" }
             examples:
               hold:
-                summary: Keep it for an inquiry
+                summary: Place a hold for an inquiry
                 value: { do: place-hold, reason: The inquiry has asked for it. }
               erase:
-                summary: Erase it for good
+                summary: Erase permanently
                 value: { do: erase-record, confirm: cannot be undone }
       responses:
         "200":
-          description: How it stands now.
+          description: The updated retention status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Retention" }
@@ -1701,11 +1702,11 @@ paths:
     get:
       operationId: getRetentionOfMeeting
       tags: [retention]
-      summary: How long a meeting is kept, its hold, and what erasing it would remove
-      description: For the business unit; 404 for others.
+      summary: Get a meeting's retention period, legal hold and erasure preview
+      description: Business unit only; 404 for others.
       responses:
         "200":
-          description: How it stands.
+          description: The retention status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Retention" }
@@ -1720,8 +1721,8 @@ paths:
     post:
       operationId: retainMeeting
       tags: [retention]
-      summary: Put a meeting on hold, lift the hold, or erase it
-      description: "For the business unit. `do` says which. Takes at most 128 kB."
+      summary: Place or lift a legal hold on a meeting, or erase it
+      description: "Business unit only. `do` selects the operation. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1731,14 +1732,14 @@ paths:
             schema: { $ref: "#/components/schemas/RetentionEntry" }
             examples:
               hold:
-                summary: Keep it for an inquiry
+                summary: Place a hold for an inquiry
                 value: { do: place-hold, reason: The inquiry has asked for it. }
               erase:
-                summary: Erase it for good
+                summary: Erase permanently
                 value: { do: erase-record, confirm: cannot be undone }
       responses:
         "200":
-          description: How it stands now.
+          description: The updated retention status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Retention" }
@@ -1758,13 +1759,13 @@ paths:
     get:
       operationId: listStoredDataOfCase
       tags: [retention]
-      summary: List what can be erased of a case, and preview an erasure
-      description: For the business unit; 404 for others. Items are described without their text.
+      summary: List a case's erasable items and preview an erasure
+      description: Business unit only; 404 for others. Items are described without their text.
       parameters:
         - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
       responses:
         "200":
-          description: What is stored.
+          description: The stored items.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StoredData" }
@@ -1776,7 +1777,7 @@ paths:
       operationId: eraseStoredDataOfCase
       tags: [retention]
       summary: Erase stored data of a case
-      description: "For the business unit, also in a closed partnership. Erases all of the items or none. Takes at most 128 kB."
+      description: "Business unit only. Also works in a closed partnership. Erases all of the items or none. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1786,11 +1787,11 @@ paths:
             schema: { $ref: "#/components/schemas/EraseItems" }
             examples:
               erase:
-                summary: Erase one item for good
+                summary: Erase one item permanently
                 value: { items: [01kd6w3y8rq3n9v4t5b6c7d8e9], reason: It is about another family., confirm: cannot be undone }
       responses:
         "200":
-          description: What is left.
+          description: The remaining items.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StoredData" }
@@ -1810,13 +1811,13 @@ paths:
     get:
       operationId: listStoredDataOfMeeting
       tags: [retention]
-      summary: List what can be erased of a meeting, and preview an erasure
-      description: For the business unit; 404 for others. Items are described without their text.
+      summary: List a meeting's erasable items and preview an erasure
+      description: Business unit only; 404 for others. Items are described without their text.
       parameters:
         - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
       responses:
         "200":
-          description: What is stored.
+          description: The stored items.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StoredData" }
@@ -1828,7 +1829,7 @@ paths:
       operationId: eraseStoredDataOfMeeting
       tags: [retention]
       summary: Erase stored data of a meeting
-      description: "For the business unit, also in a closed partnership. Erases all of the items or none. Takes at most 128 kB."
+      description: "Business unit only. Also works in a closed partnership. Erases all of the items or none. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1838,11 +1839,11 @@ paths:
             schema: { $ref: "#/components/schemas/EraseItems" }
             examples:
               erase:
-                summary: Erase one item for good
+                summary: Erase one item permanently
                 value: { items: [01kd6w3y8rq3n9v4t5b6c7d8e9], reason: It is about another family., confirm: cannot be undone }
       responses:
         "200":
-          description: What is left.
+          description: The remaining items.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StoredData" }
@@ -1860,13 +1861,13 @@ paths:
     get:
       operationId: listStoredDataOfPartnership
       tags: [retention]
-      summary: List what can be erased of the partnership outside its cases and meetings, and preview an erasure
-      description: For the business unit; 404 for others. Items are described without their text.
+      summary: List the partnership's erasable items outside cases and meetings, and preview an erasure
+      description: Business unit only; 404 for others. Items are described without their text.
       parameters:
         - { name: items, in: query, description: "Item ids, separated by commas. Adds `impact` to the response.", schema: { type: string } }
       responses:
         "200":
-          description: What is stored.
+          description: The stored items.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StoredData" }
@@ -1878,7 +1879,7 @@ paths:
       operationId: eraseStoredDataOfPartnership
       tags: [retention]
       summary: Erase stored data of the partnership outside its cases and meetings
-      description: "For the business unit, also in a closed partnership. Erases all of the items or none. Takes at most 128 kB."
+      description: "Business unit only. Also works in a closed partnership. Erases all of the items or none. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1888,11 +1889,11 @@ paths:
             schema: { $ref: "#/components/schemas/EraseItems" }
             examples:
               erase:
-                summary: Erase one item for good
+                summary: Erase one item permanently
                 value: { items: [01kd6w3y8rq3n9v4t5b6c7d8e9], reason: It is about another family., confirm: cannot be undone }
       responses:
         "200":
-          description: What is left.
+          description: The remaining items.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StoredData" }
@@ -1907,15 +1908,15 @@ paths:
   /partnerships/{partnership}/retention/people:
     parameters:
       - $ref: "#/components/parameters/partnership"
-      - { name: person, in: query, required: true, description: "Their id, as the list of people has it.", schema: { type: string } }
+      - { name: person, in: query, required: true, description: "The person's id, from the people list.", schema: { type: string } }
     get:
       operationId: getRetentionOfPerson
       tags: [retention]
-      summary: How long what is known of a person is kept, its hold, and what erasing it would remove
-      description: For the business unit; 404 for others.
+      summary: Get the retention period, legal hold and erasure preview for a person's data
+      description: Business unit only; 404 for others.
       responses:
         "200":
-          description: How it stands.
+          description: The retention status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Retention" }
@@ -1925,12 +1926,12 @@ paths:
   /partnerships/{partnership}/retention/people/entries:
     parameters:
       - $ref: "#/components/parameters/partnership"
-      - { name: person, in: query, required: true, description: "Their id, as the list of people has it.", schema: { type: string } }
+      - { name: person, in: query, required: true, description: "The person's id, from the people list.", schema: { type: string } }
     post:
       operationId: retainPerson
       tags: [retention]
-      summary: Put what is known of a person on hold, lift the hold, or erase it
-      description: "For the business unit. `do` says which. Takes at most 128 kB."
+      summary: Place or lift a legal hold on a person's data, or erase it
+      description: "Business unit only. `do` selects the operation. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1940,14 +1941,14 @@ paths:
             schema: { $ref: "#/components/schemas/RetentionEntry" }
             examples:
               hold:
-                summary: Keep it for an inquiry
+                summary: Place a hold for an inquiry
                 value: { do: place-hold, reason: The inquiry has asked for it. }
               erase:
-                summary: Erase it for good
+                summary: Erase permanently
                 value: { do: erase-record, confirm: cannot be undone }
       responses:
         "200":
-          description: How it stands now.
+          description: The updated retention status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Retention" }
@@ -1966,11 +1967,11 @@ paths:
     get:
       operationId: listCallbacks
       tags: [callbacks]
-      summary: The programs that are told when a case changes, and what did not get through
-      description: For the business unit; 404 for others.
+      summary: List webhooks and failed deliveries
+      description: Business unit only; 404 for others.
       responses:
         "200":
-          description: Both.
+          description: The webhooks and failed deliveries.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Callbacks" }
@@ -1980,11 +1981,12 @@ paths:
     post:
       operationId: tellProgram
       tags: [callbacks]
-      summary: Have a program told when a case changes
+      summary: Register a webhook
       description: |
-        For the business unit. The program is told of cases that open for the caller, by a POST with the schema `ToldChange`,
-        signed as the Standard Webhooks specification has it. The answer holds the secret this once: not again where the same
-        key is sent twice. An address inside the network of this service is refused, unless whoever runs it has allowed its host.
+        Business unit only. For changes to cases that the caller can access, the URL receives a POST with the schema
+        `ToldChange`, signed according to the Standard Webhooks specification. The secret is returned only once, and
+        not when the idempotency key is replayed. A URL in the service's private network is refused unless the
+        operator has allowed its host.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -1995,7 +1997,7 @@ paths:
             example: { address: "https://cases.example.org/told", kinds: [ case-referred, decision-made ] }
       responses:
         "201":
-          description: All callbacks as they are now, with the secret of the new one.
+          description: All webhooks, with the secret of the new one.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Callbacks" }
@@ -2015,13 +2017,13 @@ paths:
     post:
       operationId: renewCallbackSecret
       tags: [callbacks]
-      summary: Give a program another secret
-      description: For the business unit. For one more day each message is signed with the secret before, too.
+      summary: Rotate a webhook's secret
+      description: Business unit only. For one more day, messages are also signed with the previous secret.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       responses:
         "200":
-          description: All callbacks as they are now, with the new secret.
+          description: All webhooks, with the new secret.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Callbacks" }
@@ -2038,13 +2040,13 @@ paths:
     post:
       operationId: endCallback
       tags: [callbacks]
-      summary: Tell a program no more
-      description: For the business unit. What waits for it is not sent either.
+      summary: Delete a webhook
+      description: Business unit only. Its queued messages are not sent.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       responses:
         "200":
-          description: All callbacks as they are now.
+          description: All webhooks.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Callbacks" }
@@ -2060,8 +2062,8 @@ paths:
     post:
       operationId: tellAgain
       tags: [callbacks]
-      summary: Tell a program again of a change that did not get through
-      description: For the business unit.
+      summary: Retry a failed webhook delivery
+      description: Business unit only.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -2072,7 +2074,7 @@ paths:
             example: { change: 01kc0t9x4c0000000000000000 }
       responses:
         "200":
-          description: All callbacks as they are now.
+          description: All webhooks.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Callbacks" }
@@ -2092,16 +2094,16 @@ paths:
     get:
       operationId: getCase
       tags: [cases]
-      summary: A case with its assessment
+      summary: Get a case with its assessment
       description: |
-        Facts, tests part by part, steps, deadlines each with its reckoning, obligations, what may
-        be done next, and what is refused and why.
+        Returns the facts, the review criteria with each sub-condition, the steps, each deadline with its calculation,
+        the obligations, and the available and refused actions with reasons.
       parameters:
         - name: knownAt
           in: query
           description: >-
-            As known at this instant, or at the end of this day. Entries recorded later are not seen.
-            It cannot lie in the future.
+            Returns the case as known at this time, or at the end of this day, ignoring later entries. Must not be in
+            the future.
           schema: { $ref: "#/components/schemas/When" }
         - $ref: "#/components/parameters/ifNoneMatch"
       responses:
@@ -2125,26 +2127,26 @@ paths:
     get:
       operationId: getCaseParts
       tags: [cases]
-      summary: Only some parts of a case
-      description: Each part is as in the whole case, and so is the ETag. It counts as a reading of the case.
+      summary: Get selected parts of a case
+      description: The parts and the ETag are the same as in the full case. Recorded in the case's access log.
       parameters:
         - name: only
           in: query
           required: true
           description: >-
-            The parts, with commas between them. `reviews` is each review without its `tests`, `steps` and
-            `next`. Each of those three brings the reviews with it, the last two also `itself`.
+            A comma-separated list of parts. `reviews` returns each review without its `tests`, `steps` and `next`.
+            Each of those three also returns the reviews, and the last two also return `itself`.
           style: form
           explode: false
           schema: { type: array, minItems: 1, items: { $ref: "#/components/schemas/CasePart" } }
         - name: knownAt
           in: query
-          description: As for the whole case.
+          description: As for the full case.
           schema: { $ref: "#/components/schemas/When" }
         - $ref: "#/components/parameters/ifNoneMatch"
       responses:
         "200":
-          description: Those parts.
+          description: The requested parts.
           headers:
             ETag: { $ref: "#/components/headers/ETag" }
             Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
@@ -2163,10 +2165,10 @@ paths:
     post:
       operationId: recordOnCase
       tags: [cases]
-      summary: Record an entry in the journal of a case
+      summary: Record an entry in a case's journal
       description: |
-        `do` says which. `decide`, `endorse`, `escalate-disagreement`, `settle-disagreement`,
-        `correct` and `erase` rest on what was seen and need `If-Match`. Takes at most 256 kB.
+        `do` selects the operation. `decide`, `endorse`, `escalate-disagreement`, `settle-disagreement`, `correct` and
+        `erase` require `If-Match`. Maximum body size: 256 kB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/ifMatch"
@@ -2177,13 +2179,13 @@ paths:
             schema: { $ref: "#/components/schemas/CaseEntry" }
             examples:
               do-step:
-                summary: Say that a duty was done
+                summary: Complete a duty
                 value: { do: do-step, review: r1, step: notify-panel, basis: report, happened: "2026-01-14T09:15:00Z" }
               do-duty-of-the-case:
-                summary: Say that a duty of the case itself was done
+                summary: Complete a case duty
                 value: { do: do-step, step: death-notice }
               plan-day:
-                summary: Plan the day of publication
+                summary: Plan the publication date
                 value: { do: plan-day, review: r1, step: publication, "on": "2026-03-14" }
               endorse:
                 summary: Endorse a decision
@@ -2192,7 +2194,7 @@ paths:
                 summary: Correct an earlier fact
                 value: { do: correct, place: 3, field: born, value: "2019-03-05" }
               erase:
-                summary: Erase a name for good
+                summary: Erase a name permanently
                 value: { do: erase, values: [{ place: 2, field: subject-name }], reason: Erasure asked for by the family and granted., confirm: cannot be undone }
       responses:
         "200": { $ref: "#/components/responses/CaseNow" }
@@ -2213,10 +2215,10 @@ paths:
     post:
       operationId: askAccess
       tags: [cases]
-      summary: Ask to open a case, with a reason
+      summary: Request access to a case, with a reason
       description: |
-        The answer is the same whether or not there is a case of this reference, so that it tells nobody that there is one.
-        Where there is one that does not open for whoever asks, the business unit gets the request. Takes at most 64 kB.
+        The response does not reveal whether the case exists. If it does and the caller has no access, the request
+        goes to the business unit. Maximum body size: 64 kB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -2227,7 +2229,7 @@ paths:
             example: { reference: NS-2026-0001, reason: We know a sibling of the child. }
       responses:
         "202":
-          description: The request was taken.
+          description: The request was accepted.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AccessAsked" }
@@ -2246,11 +2248,11 @@ paths:
     get:
       operationId: getAccess
       tags: [cases]
-      summary: Who may open a case, and why
-      description: For those who answer requests, or may declare conflicts of interest about others; 404 for everybody else.
+      summary: List who can access a case, and why
+      description: For users who handle access requests or can declare conflicts of interest for others; 404 for other users.
       responses:
         "200":
-          description: Everybody for whom it opens today, who asked, and who has a conflict of interest in it.
+          description: The users who have access today, have requested it or have a conflict of interest.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Access" }
@@ -2264,10 +2266,11 @@ paths:
     post:
       operationId: recordAccess
       tags: [cases]
-      summary: Say something about who may open a case
+      summary: Change access to a case
       description: |
-        `do` says what. A declared conflict of interest closes the case to that person at once, whatever they hold: they then
-        get 404 for it. Nothing of the case is answered. Takes at most 64 kB.
+        `do` selects the operation. A declared conflict of interest immediately removes that person's access, whatever
+        their roles, and the case then returns 404 for them. The response contains no case content. Maximum body size:
+        64 kB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -2283,11 +2286,11 @@ paths:
                 summary: Declare a conflict of interest
                 value: { do: declare-conflict, person: p-1, reason: A relative. }
               declare:
-                summary: Declare what is asked before papers are shown
+                summary: Make the declarations required to see papers
                 value: { do: declare, person: p-1, declarations: [no-conflict] }
       responses:
         "200":
-          description: It was recorded.
+          description: The entry was recorded.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AccessSaid" }
@@ -2307,8 +2310,8 @@ paths:
     get:
       operationId: getJournal
       tags: [cases]
-      summary: The journal of a case
-      description: Every entry with its verdict and hashes, and whether the chain holds over the stored bytes.
+      summary: Get a case's journal
+      description: Returns every entry with its verdict and hashes, and whether the hash chain matches the stored bytes.
       parameters:
         - $ref: "#/components/parameters/sincePlace"
       responses:
@@ -2328,12 +2331,11 @@ paths:
     get:
       operationId: exportCase
       tags: [record]
-      summary: The record of a case as a file that can be checked without this service
+      summary: Export a case's audit trail for offline verification
       description: |
-        A zip with the entries as stored, their hashes, the values with their salts as far as the
-        person may see them, the meeting entries that decisions rest on, the frameworks and
-        calendars that judged, the signed head with Merkle paths, and a text to read. It is checked
-        with `java -jar candour.jar verify FILE`. The export is recorded as a reading.
+        A zip file with the entries as stored, their hashes, the values and salts that the caller may see, the meeting
+        entries behind decisions, the frameworks and calendars applied, the signed tree head with Merkle paths, and a
+        readable text. Verify it with `java -jar candour.jar verify FILE`. Recorded in the access log.
       responses:
         "200":
           description: The file.
@@ -2351,16 +2353,16 @@ paths:
       - name: place
         in: path
         required: true
-        description: The place of the decision's entry in the journal of the case.
+        description: The sequence number of the decision's entry in the case journal.
         schema: { type: integer, format: int64, minimum: 1 }
     get:
       operationId: proveDecision
       tags: [record]
-      summary: The proof of a decision as a file that can be checked without this service
+      summary: Export the proof of a decision for offline verification
       description: |
-        A zip as of `exportCase`, with what the decision rests on: the facts known then, the rules
-        that were tried with their answers, attendance, quorum, votes and dissent, what was answered
-        to it later, and the chain up to a signed head. Recorded as a reading.
+        A zip file in the format of `exportCase`, with the basis of the decision: the facts known at the time, the
+        rules evaluated and their results, attendance, quorum, votes and dissent, later responses, and the hash chain
+        up to a signed tree head. Recorded in the access log.
       responses:
         "200":
           description: The file.
@@ -2377,16 +2379,16 @@ paths:
     get:
       operationId: listHeads
       tags: [record]
-      summary: The signed heads of the partnership's record
-      description: In order, at most 500 at a time. They hold hashes and counts, and nothing of any case.
+      summary: List the signed tree heads of the partnership's audit trail
+      description: In order, at most 500 per request. Tree heads contain only hashes and counts, and no case content.
       parameters:
         - name: after
           in: query
-          description: The counter after which to begin.
+          description: Return tree heads after this counter.
           schema: { type: integer, format: int64, minimum: 0, default: 0 }
       responses:
         "200":
-          description: The next heads.
+          description: The next tree heads.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/SignedHeads" }
@@ -2398,11 +2400,11 @@ paths:
     get:
       operationId: listKeys
       tags: [record]
-      summary: The public keys that heads and exports were ever signed with
+      summary: List the public keys for verifying tree heads and exports
       security: []
       responses:
         "200":
-          description: All of them; those that sign no more stay known.
+          description: All keys ever used, including retired ones.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/SigningKeys" }
@@ -2411,15 +2413,16 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
-      - { name: paper, in: path, required: true, description: Its id in the framework., schema: { type: string, maxLength: 80 } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: paper, in: path, required: true, description: The id in the framework., schema: { type: string, maxLength: 80 } }
     get:
       operationId: getPaper
       tags: [cases]
-      summary: A paper of a review, put together from what has been answered
+      summary: Get a review paper, compiled from recorded answers
       description: |
-        What a paper is drawn from, by when it was given, or the entries that it puts in one order. It is put together when it is
-        asked for, and that is recorded. A paper that is not for whoever asks says why in `paper.restricted`, and nothing else.
+        Returns the paper's source answers in the order they were given, or its merged chronological entries. The
+        paper is compiled on request, and the access is logged. If the caller may not see it, the response contains
+        only the reason, in `paper.restricted`.
       responses:
         "200":
           description: The paper.
@@ -2434,14 +2437,14 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
     get:
       operationId: listPacksOfReview
       tags: [cases]
-      summary: The packs of a review
+      summary: List a review's packs
       responses:
         "200":
-          description: The first one, and what was added later.
+          description: The first pack and its supplements.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Packs" }
@@ -2452,13 +2455,13 @@ paths:
     post:
       operationId: makePackOfReview
       tags: [cases]
-      summary: Make a pack, or a supplement with what has come since the last one
+      summary: Create a pack, or a supplement with the papers added since the last one
       description: |
-        For the business unit. It is made within seconds, after this has answered: look at it until its `pages` are not 0. Refused
-        where nothing has come since the last one.
+        Business unit only. The pack is generated in the background within seconds: poll it until `pages` is not 0.
+        Refused if nothing has been added since the last pack.
       responses:
         "201":
-          description: All packs. `Location` is the new one.
+          description: All packs. `Location` is the URL of the new one.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Packs" }
@@ -2471,16 +2474,16 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
-      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: number, in: path, required: true, description: "1 for the first pack; higher numbers are supplements.", schema: { type: integer, format: int32, minimum: 1 } }
     get:
       operationId: getPackOfReview
       tags: [cases]
-      summary: A pack, as far as the caller may read it
-      description: That it was opened is recorded in each case that it is about.
+      summary: Get the parts of a pack that the caller may read
+      description: Recorded in the access log of each case in the pack.
       responses:
         "200":
-          description: What it says, with the page numbers of its PDF.
+          description: The pack's content, with the page numbers of its PDF.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Pack" }
@@ -2492,15 +2495,15 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
-      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: number, in: path, required: true, description: "1 for the first pack; higher numbers are supplements.", schema: { type: integer, format: int32, minimum: 1 } }
     post:
       operationId: keepNoteOnPackOfReview
       tags: [cases]
-      summary: Keep a note of one's own on a part of a pack
+      summary: Save a private note on a part of a pack
       description: >
-        Nobody else reads it. It is refused on a part that is not shown to the caller, or that is of no case. That the pack
-        was opened is recorded. Takes at most 128 kB.
+        Only the caller can read the note. Refused if the part is hidden from the caller or belongs to no case. Logged
+        as an access to the pack. Maximum body size: 128 kB.
       requestBody:
         required: true
         content:
@@ -2525,16 +2528,16 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
-      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: number, in: path, required: true, description: "1 for the first pack; higher numbers are supplements.", schema: { type: integer, format: int32, minimum: 1 } }
     get:
       operationId: getPdfOfReview
       tags: [cases]
-      summary: The PDF of what the caller may read of a pack
-      description: Not found until it is made. Ask for it by `POST` to the same address. That it was opened is recorded.
+      summary: Download the caller's PDF of a pack
+      description: "Contains the parts that the caller may read. Not found until it has been generated: request it with a `POST` to the same URL. Recorded in the access log."
       responses:
         "200":
-          description: The file, to be saved.
+          description: The file, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -2544,11 +2547,11 @@ paths:
     post:
       operationId: makePdfOfReview
       tags: [cases]
-      summary: Ask for the PDF of what the caller may read of a pack
-      description: It is made within seconds, after this has answered. `pdf.state` of the pack says how far it is.
+      summary: Request a PDF of the parts of a pack that the caller may read
+      description: The PDF is generated in the background within seconds. The pack's `pdf.state` shows the progress.
       responses:
         "200":
-          description: The pack as it stands.
+          description: The current pack.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Pack" }
@@ -2560,20 +2563,20 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
-      - { name: letter, in: path, required: true, description: To whom it goes., schema: { type: string, enum: [national, agency, referrer] } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: letter, in: path, required: true, description: The recipient., schema: { type: string, enum: [national, agency, referrer] } }
     get:
       operationId: getLetter
       tags: [cases]
-      summary: A letter filled in from a case, to be finished in Word
+      summary: Download a letter pre-filled from a case, to finish in Word
       description: >
-        Search it for "TO FILL IN". Only the national Panel is told names, and reasons as they were written. There is no
-        letter to it where the policy tells it nothing of such a review. That the letter was taken is recorded.
+        Search the letter for "TO FILL IN". Only the letter to the national Panel includes names and verbatim reasons,
+        and it is available only if the policy notifies the Panel of such reviews. Recorded in the access log.
       parameters:
-        - { name: agency, in: query, description: "To which agency it goes, where `letter` is `agency`.", schema: { type: string, maxLength: 200 } }
+        - { name: agency, in: query, description: "The recipient agency, if `letter` is `agency`.", schema: { type: string, maxLength: 200 } }
       responses:
         "200":
-          description: A Word document, to be saved.
+          description: A Word document, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -2585,17 +2588,17 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: review, in: path, required: true, description: "The id of the review, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
       - { name: step, in: path, required: true, description: A step that agencies answer., schema: { type: string, maxLength: 80 } }
-      - { name: agency, in: path, required: true, description: Its id in the framework., schema: { type: string, maxLength: 80 } }
+      - { name: agency, in: path, required: true, description: The id in the framework., schema: { type: string, maxLength: 80 } }
     get:
       operationId: getReturn
       tags: [cases]
-      summary: The return of an agency, for the people of that agency
-      description: To everybody else there is none until it is sent; then its answers are in the journal.
+      summary: Get an agency's return, as a member of that agency
+      description: Other users cannot see the return until it is sent. Its answers are then in the journal.
       responses:
         "200":
-          description: As it stands.
+          description: The current state.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AgencyReturn" }
@@ -2605,8 +2608,8 @@ paths:
     post:
       operationId: writeReturn
       tags: [cases]
-      summary: Save the return of an agency, send it or take it back
-      description: "`do` says which. Takes at most 4 MB, since a chronology may have 5,000 entries."
+      summary: Save, send or withdraw an agency's return
+      description: "`do` selects the operation. Maximum body size: 4 MB, because a chronology can have 5,000 entries."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -2619,11 +2622,11 @@ paths:
                 summary: Save an answer
                 value: { do: save-return, answers: { what-is-known: Seen twice in March. } }
               nothing:
-                summary: Say that nothing is held
+                summary: Send a nil return
                 value: { do: send-return, answer: nothing-held }
       responses:
         "200":
-          description: As it stands now.
+          description: The updated state.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AgencyReturn" }
@@ -2642,13 +2645,13 @@ paths:
     get:
       operationId: listActions
       tags: [cases]
-      summary: What is to change after reviews, over all cases, the soonest first
-      description: Those of cases that open for the signed-in person, and those that are theirs to do. Each case that is shown says that it was read.
+      summary: List actions from reviews across all cases, soonest first
+      description: Includes actions in cases that the caller can access, and actions assigned to the caller. Recorded in the access log of each case included.
       parameters:
-        - { name: agency, in: query, description: The agency that owes them., schema: { type: string, maxLength: 200 } }
-        - { name: type, in: query, description: The type of review that they came from., schema: { type: string, maxLength: 200 } }
-        - { name: which, in: query, description: How far they have come., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
-        - { name: text, in: query, description: Words that they hold., schema: { type: string, maxLength: 200 } }
+        - { name: agency, in: query, description: Filter by responsible agency., schema: { type: string, maxLength: 200 } }
+        - { name: type, in: query, description: Filter by review type., schema: { type: string, maxLength: 200 } }
+        - { name: which, in: query, description: Filter by status., schema: { type: string, enum: [open, overdue, waiting, closed, all], default: open } }
+        - { name: text, in: query, description: Filter by text., schema: { type: string, maxLength: 200 } }
         - $ref: "#/components/parameters/page"
       responses:
         "200":
@@ -2664,14 +2667,14 @@ paths:
     parameters:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/reference"
-      - { name: action, in: path, required: true, description: "Its id in the case.", schema: { type: string, maxLength: 80 } }
+      - { name: action, in: path, required: true, description: "The action's id within the case.", schema: { type: string, maxLength: 80 } }
     get:
       operationId: getAction
       tags: [cases]
-      summary: An action, for its owner and for those for whom its case opens
+      summary: Get an action, as its owner or a user with access to its case
       responses:
         "200":
-          description: As it stands.
+          description: The current state.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Action" }
@@ -2681,8 +2684,8 @@ paths:
     post:
       operationId: reportAction
       tags: [cases]
-      summary: Say how far an action has come
-      description: Its owner does so, or the business unit. Takes at most 128 kB.
+      summary: Report progress on an action
+      description: "For the action's owner or the business unit. Maximum body size: 128 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -2693,7 +2696,7 @@ paths:
             example: { progress: done, text: All night staff were trained. }
       responses:
         "200":
-          description: As it stands now.
+          description: The updated state.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Action" }
@@ -2712,10 +2715,10 @@ paths:
     get:
       operationId: listOwnTasks
       tags: [cases]
-      summary: What the signed-in person has set themselves to do, in whichever case
+      summary: List the caller's private tasks across all cases
       responses:
         "200":
-          description: Those that are not done, the soonest first.
+          description: Incomplete tasks, soonest first.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/OwnTasks" }
@@ -2729,13 +2732,13 @@ paths:
     get:
       operationId: listOwnNotes
       tags: [cases]
-      summary: What the signed-in person notes on a case for themself
+      summary: List the caller's private notes on a case
       description: >
-        Nobody else reads it, and it is no part of the record. Erased answers are removed from it. It goes when the case is erased, and a week
-        after they have left the partnership.
+        Only the caller can read these notes, and they are not part of the audit trail. Erased answers are removed
+        from them. They are deleted when the case is erased, or a week after their author leaves the partnership.
       responses:
         "200":
-          description: What is still to be done, the soonest first, then the newest notes.
+          description: Incomplete tasks, soonest first, then notes, newest first.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/OwnNotes" }
@@ -2745,8 +2748,8 @@ paths:
     post:
       operationId: keepOwnNote
       tags: [cases]
-      summary: Keep a note or a task of one's own on a case
-      description: Takes at most 128 kB.
+      summary: Save a private note or task on a case
+      description: "Maximum body size: 128 kB."
       requestBody:
         required: true
         content:
@@ -2755,7 +2758,7 @@ paths:
             example: { text: Ring the school., by: "2026-01-16" }
       responses:
         "200":
-          description: All of them as they are now.
+          description: The updated notes and tasks.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/OwnNotes" }
@@ -2772,10 +2775,10 @@ paths:
     get:
       operationId: listFilesOfCase
       tags: [cases]
-      summary: The files of a case and of what is done in it, the newest first
+      summary: List the files of a case and its steps, newest first
       responses:
         "200":
-          description: Those that the caller may see.
+          description: The files that the caller may see.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Files" }
@@ -2785,16 +2788,17 @@ paths:
     post:
       operationId: attachToCase
       tags: [cases]
-      summary: Attach a file
+      summary: Upload a file
       description: |
-        The body is the file itself, as `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"` sends it. What it
-        is follows from its bytes. Takes 100 MB unless the service is set otherwise.
+        The request body is the raw file, as sent by
+        `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"`. The file type is detected from
+        the content. The default size limit is 100 MB.
       parameters:
-        - { name: name, in: query, required: true, description: "What it is called, with its ending.", schema: { type: string, example: Report.pdf } }
-        - { name: review, in: query, description: "The review of the step that it belongs to. Left out for the case as a whole.", schema: { type: string } }
-        - { name: step, in: query, description: "That step, or `referral`.", schema: { type: string } }
-        - { name: agency, in: query, description: "Whose it is, where each involved agency answers the step.", schema: { type: string } }
-        - { name: replaces, in: query, description: "The `place` of the file of which this is a new version.", schema: { type: integer, format: int64, minimum: 1 } }
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
+        - { name: review, in: query, description: "The review of the step that the file belongs to. Omit for a file on the case as a whole.", schema: { type: string } }
+        - { name: step, in: query, description: "The step that the file belongs to, or `referral`.", schema: { type: string } }
+        - { name: agency, in: query, description: "The agency, for a step that each involved agency answers.", schema: { type: string } }
+        - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
         required: true
@@ -2803,7 +2807,7 @@ paths:
             schema: { type: string, format: binary }
       responses:
         "201":
-          description: The file as it was attached. `Location` is where it is downloaded.
+          description: The attached file. `Location` is its download URL.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AttachedFile" }
@@ -2828,11 +2832,11 @@ paths:
     get:
       operationId: getFileOfCase
       tags: [cases]
-      summary: The file itself
-      description: That it was opened is recorded. One that is still being checked for viruses is not found.
+      summary: Download a file
+      description: Recorded in the access log. A file that is still being scanned for viruses is not found.
       responses:
         "200":
-          description: The file, with its own type, to be saved.
+          description: The file, as a download with its own media type.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -2846,11 +2850,11 @@ paths:
     get:
       operationId: listAgencyMails
       tags: [cases]
-      summary: When each agency last got a mail about what the case asks of it
-      description: For the business unit. A reminder by hand is an entry of the journal, `agencies-asked`.
+      summary: Get when each agency was last emailed about its requests in a case
+      description: Business unit only. A manual reminder is recorded as the journal entry `agencies-asked`.
       responses:
         "200":
-          description: One for each step and agency about which a mail has gone.
+          description: One item for each step and agency for which an email was sent.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AgencyMails" }
@@ -2864,13 +2868,14 @@ paths:
     get:
       operationId: listNotices
       tags: [cases]
-      summary: The notices that a case asks the caller for now, and whom each reaches by mail
+      summary: List the notices that the caller must send now, with their email recipients
       description: |
-        One is sent with `send-notice`. Once the mail has gone to everybody, the step is recorded as done. Where `withoutAddress` or
-        `byHand` names others, tell them yourself, then record it with `do-step`.
+        Send a notice with `send-notice`. The step is recorded as done once all the emails have been sent. If
+        `withoutAddress` or `byHand` lists other recipients, notify them yourself, then record the step with
+        `do-step`.
       responses:
         "200":
-          description: All of them, in the order of the framework.
+          description: The notices, in framework order.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Notices" }
@@ -2884,15 +2889,15 @@ paths:
     get:
       operationId: listReadings
       tags: [cases]
-      summary: Who has opened a case, the newest first
+      summary: Get a case's access log, newest first
       description: |
-        For the business unit and the scrutineer. The same opened again by the same person within a minute is one row. Lists of
-        cases are not recorded.
+        Business unit and scrutineers only. Repeated access to the same item by the same user within a minute is one
+        row. Case lists are not logged.
       parameters:
         - $ref: "#/components/parameters/page"
       responses:
         "200":
-          description: A page of those who opened the case, or were refused it.
+          description: A page of granted and denied accesses.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Readings" }
@@ -2906,15 +2911,15 @@ paths:
     get:
       operationId: listReadingsOfPartnership
       tags: [people]
-      summary: Who has read what is of the partnership and of no one case
+      summary: Get the access log for partnership data outside cases
       description: |
-        Its figures, its samples for audits and the journal of its people, and whoever was refused because they hold nothing here;
-        the newest first. For the business unit and the scrutineer.
+        Covers statistics, audit samples, the people journal and users denied access because they have no role in the
+        partnership, newest first. Business unit and scrutineers only.
       parameters:
         - $ref: "#/components/parameters/page"
       responses:
         "200":
-          description: A page of those who read it, or were refused.
+          description: A page of granted and denied accesses.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Readings" }
@@ -2928,15 +2933,16 @@ paths:
     get:
       operationId: listRefusals
       tags: [people]
-      summary: What was refused, the newest first
+      summary: List refused requests, newest first
       description: |
-        For the business unit and the scrutineer. It names the rules that refused, and nothing of what was typed. Attempts that rested
-        on what had changed meanwhile are among them. It stands in a chain of its own, which `verify` checks.
+        Business unit and scrutineers only. Each row names the rules that refused the request, and contains no user
+        input. Includes attempts that failed on a concurrent change. Refusals have their own hash chain, which
+        `verify` checks.
       parameters:
         - $ref: "#/components/parameters/page"
       responses:
         "200":
-          description: A page of what was refused.
+          description: A page of refused requests.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Refusals" }
@@ -2962,7 +2968,7 @@ paths:
     get:
       operationId: listMeetings
       tags: [meetings]
-      summary: The meetings of every body
+      summary: List the meetings of all bodies
       responses:
         "200":
           description: The meetings.
@@ -2979,8 +2985,8 @@ paths:
     post:
       operationId: callMeeting
       tags: [meetings]
-      summary: Call a meeting of a body
-      description: Takes at most 16 kB.
+      summary: Schedule a meeting of a body
+      description: "Maximum body size: 16 kB."
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -2991,9 +2997,9 @@ paths:
             example: { startsAt: "2026-02-02T10:00:00Z", mode: in-room }
       responses:
         "201":
-          description: The meeting. `Location` is its address.
+          description: The meeting. `Location` is its URL.
           headers:
-            Location: { schema: { type: string, format: uri-reference }, description: "The address of the meeting, as a path of this service." }
+            Location: { schema: { type: string, format: uri-reference }, description: "The path of the meeting." }
             ETag: { $ref: "#/components/headers/ETag" }
           content:
             application/json:
@@ -3013,7 +3019,7 @@ paths:
     get:
       operationId: listBodies
       tags: [meetings]
-      summary: The bodies of the framework in force
+      summary: List the bodies in the framework in force
       responses:
         "200":
           description: The bodies.
@@ -3030,7 +3036,7 @@ paths:
     get:
       operationId: getBody
       tags: [meetings]
-      summary: A body with its programme of meetings, the duties that stand with it, and its agenda
+      summary: Get a body with its meeting programme, duties and agenda
       responses:
         "200": { $ref: "#/components/responses/BodyNow" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
@@ -3043,8 +3049,8 @@ paths:
     get:
       operationId: getAttendance
       tags: [meetings]
-      summary: How often the members of a body were at its meetings in the last twelve months
-      description: For those who keep the meetings of the body, and for the scrutineer. To everybody else it names nobody. A meeting that was called off counts against nobody.
+      summary: Get members' attendance over the last twelve months
+      description: For users who administer the body's meetings, and scrutineers. Other users get no names. Cancelled meetings do not count as absences.
       responses:
         "200":
           description: A row for each member.
@@ -3060,10 +3066,10 @@ paths:
     get:
       operationId: listDuties
       tags: [meetings]
-      summary: The duties outside any one review, and how they stand
+      summary: List the standing duties (those outside any review) with their status
       responses:
         "200":
-          description: The duties, by the body with which they stand.
+          description: The duties, grouped by body.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Duties" }
@@ -3077,7 +3083,7 @@ paths:
     post:
       operationId: recordOnDuty
       tags: [meetings]
-      summary: Record that a duty outside any one review was done, take that back, or erase what was said
+      summary: Complete a standing duty, withdraw that entry, or erase its note
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3087,13 +3093,13 @@ paths:
             schema: { $ref: "#/components/schemas/DutyEntry" }
             examples:
               do-duty:
-                summary: Say that it was done
+                summary: Record the duty as done
                 value: { do: do-duty, note: Twelve decisions were looked at. }
               take-back-duty:
-                summary: Take an entry back that was recorded by mistake
+                summary: Withdraw an entry recorded by mistake
                 value: { do: take-back-duty, place: 4 }
               erase:
-                summary: Erase for good what was said when it was done
+                summary: Erase the completion note permanently
                 value: { do: erase, values: [{ place: 4, field: note }], reason: It named a child., confirm: cannot be undone }
       responses:
         "200": { $ref: "#/components/responses/BodyNow" }
@@ -3114,7 +3120,7 @@ paths:
     get:
       operationId: getMeeting
       tags: [meetings]
-      summary: A meeting with items, attendance and quorum
+      summary: Get a meeting with its agenda items, attendance and quorum
       responses:
         "200": { $ref: "#/components/responses/MeetingNow" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
@@ -3128,11 +3134,11 @@ paths:
     post:
       operationId: recordOnMeeting
       tags: [meetings]
-      summary: Record an entry in the journal of a body
+      summary: Record an entry in a body's journal
       description: |
-        `do` says which: items, arrivals, departures, who takes the chair, interests, a decision
-        with its votes and dissent, a disagreement, or an erasure in the body's journal. `decide-item`,
-        `disagree-on-item`, `correct-attendance` and `erase` rest on what was seen and need `If-Match`. Takes at most 256 kB.
+        `do` selects the operation: agenda items, arrivals, departures, taking the chair, interests, a decision with
+        its votes and dissent, a disagreement, or an erasure in the body's journal. `decide-item`, `disagree-on-item`,
+        `correct-attendance` and `erase` require `If-Match`. Maximum body size: 256 kB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/ifMatch"
@@ -3143,10 +3149,10 @@ paths:
             schema: { $ref: "#/components/schemas/MeetingEntry" }
             examples:
               arrive:
-                summary: Somebody came in
+                summary: Record an arrival
                 value: { do: arrive, person: p-ann, as: member, mode: remote, seat: police }
               take-chair:
-                summary: Somebody who is there takes the chair
+                summary: An attendee takes the chair
                 value: { do: take-chair, person: p-ann }
               decide-item:
                 summary: The body decides an item, with votes
@@ -3177,10 +3183,10 @@ paths:
     get:
       operationId: listFilesOfMeeting
       tags: [meetings]
-      summary: The files of a meeting, the newest first
+      summary: List a meeting's files, newest first
       responses:
         "200":
-          description: Those that the caller may see.
+          description: The files that the caller may see.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Files" }
@@ -3190,13 +3196,14 @@ paths:
     post:
       operationId: attachToMeeting
       tags: [meetings]
-      summary: Attach a file
+      summary: Upload a file
       description: |
-        The body is the file itself, as `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"` sends it. What it
-        is follows from its bytes. Takes 100 MB unless the service is set otherwise.
+        The request body is the raw file, as sent by
+        `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"`. The file type is detected from
+        the content. The default size limit is 100 MB.
       parameters:
-        - { name: name, in: query, required: true, description: "What it is called, with its ending.", schema: { type: string, example: Report.pdf } }
-        - { name: replaces, in: query, description: "The `place` of the file of which this is a new version.", schema: { type: integer, format: int64, minimum: 1 } }
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
+        - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
         required: true
@@ -3205,7 +3212,7 @@ paths:
             schema: { type: string, format: binary }
       responses:
         "201":
-          description: The file as it was attached. `Location` is where it is downloaded.
+          description: The attached file. `Location` is its download URL.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AttachedFile" }
@@ -3231,11 +3238,11 @@ paths:
     get:
       operationId: getFileOfMeeting
       tags: [meetings]
-      summary: The file itself
-      description: That it was opened is recorded. One that is still being checked for viruses is not found.
+      summary: Download a file
+      description: Recorded in the access log. A file that is still being scanned for viruses is not found.
       responses:
         "200":
-          description: The file, with its own type, to be saved.
+          description: The file, as a download with its own media type.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -3248,10 +3255,10 @@ paths:
     get:
       operationId: listMinutes
       tags: [meetings]
-      summary: The minutes that wait for the signed-in person
+      summary: List the minutes that await the caller
       responses:
         "200":
-          description: Those to confirm, and those that came back to be changed.
+          description: Minutes to confirm, and minutes returned for changes.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/WaitingMinutes" }
@@ -3266,10 +3273,11 @@ paths:
     get:
       operationId: getMinutes
       tags: [meetings]
-      summary: The newest minutes of a meeting that the signed-in person may read
+      summary: Get the latest minutes of a meeting that the caller may read
       description: |
-        The business unit has the draft, which is made from the record, and whoever chaired what was sent to them. For the members of
-        the body, and the scrutineer, there are those that were confirmed. Items of cases that do not open for the reader are left out.
+        The business unit gets the draft, which is generated from the journal. The meeting's chair gets the version
+        sent to them. Members of the body and scrutineers get the confirmed minutes. Items for cases that the caller
+        cannot access are omitted.
       responses:
         "200": { $ref: "#/components/responses/MinutesNow" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
@@ -3283,10 +3291,11 @@ paths:
     post:
       operationId: recordOnMinutes
       tags: [meetings]
-      summary: Write in minutes, send them, confirm them or send them back
+      summary: Edit, send, confirm or return minutes
       description: |
-        `do` says which. What the record says cannot be changed here: correct it there, or write beside it. Takes at most 128 kB.
-        What was confirmed is erased by `erase` on the meeting, by `place` and the id of the part as `field`.
+        `do` selects the operation. Text generated from the journal cannot be edited here: correct the journal, or add
+        text alongside it. Maximum body size: 128 kB. To erase confirmed text, send `erase` to the meeting with
+        `place`, and the part's id as `field`.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3296,10 +3305,10 @@ paths:
             schema: { $ref: "#/components/schemas/MinutesEntry" }
             examples:
               write:
-                summary: Write beside what the record says of a part
+                summary: Add text to a part of the minutes
                 value: { do: write-minutes, part: other-business, text: The chair thanked everybody., seen: e3b0c44298fc1c14 }
               confirm:
-                summary: Confirm them
+                summary: Confirm the minutes
                 value: { do: confirm-minutes, place: 41 }
       responses:
         "200": { $ref: "#/components/responses/MinutesNow" }
@@ -3321,7 +3330,7 @@ paths:
     get:
       operationId: getMinutesVersion
       tags: [meetings]
-      summary: One version of the minutes of a meeting
+      summary: Get a version of a meeting's minutes
       responses:
         "200": { $ref: "#/components/responses/MinutesNow" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
@@ -3336,10 +3345,10 @@ paths:
     get:
       operationId: getMinutesPdf
       tags: [meetings]
-      summary: The same as a tagged PDF
+      summary: Download a version of the minutes as a tagged PDF
       responses:
         "200":
-          description: The file, to be saved.
+          description: The file, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -3356,10 +3365,10 @@ paths:
     get:
       operationId: getMinutesWord
       tags: [meetings]
-      summary: The same as a Word document
+      summary: Download a version of the minutes as a Word document
       responses:
         "200":
-          description: The file, to be saved.
+          description: The file, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -3375,10 +3384,10 @@ paths:
     get:
       operationId: listPacksOfMeeting
       tags: [meetings]
-      summary: The packs of a meeting
+      summary: List a meeting's packs
       responses:
         "200":
-          description: The first one, and what was added later.
+          description: The first pack and its supplements.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Packs" }
@@ -3389,13 +3398,13 @@ paths:
     post:
       operationId: makePackOfMeeting
       tags: [meetings]
-      summary: Make a pack, or a supplement with what has come since the last one
+      summary: Create a pack, or a supplement with the papers added since the last one
       description: |
-        For the business unit. It is made within seconds, after this has answered: look at it until its `pages` are not 0. Refused
-        where nothing has come since the last one.
+        Business unit only. The pack is generated in the background within seconds: poll it until `pages` is not 0.
+        Refused if nothing has been added since the last pack.
       responses:
         "201":
-          description: All packs. `Location` is the new one.
+          description: All packs. `Location` is the URL of the new one.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Packs" }
@@ -3409,15 +3418,15 @@ paths:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/body"
       - $ref: "#/components/parameters/meeting"
-      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+      - { name: number, in: path, required: true, description: "1 for the first pack; higher numbers are supplements.", schema: { type: integer, format: int32, minimum: 1 } }
     get:
       operationId: getPackOfMeeting
       tags: [meetings]
-      summary: A pack, as far as the caller may read it
-      description: That it was opened is recorded in each case that it is about.
+      summary: Get the parts of a pack that the caller may read
+      description: Recorded in the access log of each case in the pack.
       responses:
         "200":
-          description: What it says, with the page numbers of its PDF.
+          description: The pack's content, with the page numbers of its PDF.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Pack" }
@@ -3430,14 +3439,14 @@ paths:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/body"
       - $ref: "#/components/parameters/meeting"
-      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+      - { name: number, in: path, required: true, description: "1 for the first pack; higher numbers are supplements.", schema: { type: integer, format: int32, minimum: 1 } }
     post:
       operationId: keepNoteOnPackOfMeeting
       tags: [meetings]
-      summary: Keep a note of one's own on a part of a pack
+      summary: Save a private note on a part of a pack
       description: >
-        Nobody else reads it. It is refused on a part that is not shown to the caller, or that is of no case. That the pack
-        was opened is recorded. Takes at most 128 kB.
+        Only the caller can read the note. Refused if the part is hidden from the caller or belongs to no case. Logged
+        as an access to the pack. Maximum body size: 128 kB.
       requestBody:
         required: true
         content:
@@ -3463,15 +3472,15 @@ paths:
       - $ref: "#/components/parameters/partnership"
       - $ref: "#/components/parameters/body"
       - $ref: "#/components/parameters/meeting"
-      - { name: number, in: path, required: true, description: 1 for the first pack; those after it are supplements., schema: { type: integer, format: int32, minimum: 1 } }
+      - { name: number, in: path, required: true, description: "1 for the first pack; higher numbers are supplements.", schema: { type: integer, format: int32, minimum: 1 } }
     get:
       operationId: getPdfOfMeeting
       tags: [meetings]
-      summary: The PDF of what the caller may read of a pack
-      description: Not found until it is made. Ask for it by `POST` to the same address. That it was opened is recorded.
+      summary: Download the caller's PDF of a pack
+      description: "Contains the parts that the caller may read. Not found until it has been generated: request it with a `POST` to the same URL. Recorded in the access log."
       responses:
         "200":
-          description: The file, to be saved.
+          description: The file, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -3481,11 +3490,11 @@ paths:
     post:
       operationId: makePdfOfMeeting
       tags: [meetings]
-      summary: Ask for the PDF of what the caller may read of a pack
-      description: It is made within seconds, after this has answered. `pdf.state` of the pack says how far it is.
+      summary: Request a PDF of the parts of a pack that the caller may read
+      description: The PDF is generated in the background within seconds. The pack's `pdf.state` shows the progress.
       responses:
         "200":
-          description: The pack as it stands.
+          description: The current pack.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Pack" }
@@ -3499,11 +3508,11 @@ paths:
     get:
       operationId: listClosureDays
       tags: [people]
-      summary: The days that a partnership closed itself, and the bank holidays of a year ahead
-      description: Who does not run the partnership is answered those that count, and nothing that waits.
+      summary: List the partnership's non-working days and the next year's bank holidays
+      description: Users outside the business unit see only the closures in effect, not pending ones.
       responses:
         "200":
-          description: All of them, in the order in which they were entered.
+          description: The closures, in the order they were entered.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ClosureDays" }
@@ -3513,11 +3522,11 @@ paths:
     post:
       operationId: closeDays
       tags: [people]
-      summary: Close a day, or all days of a period
+      summary: Add a non-working day or period
       description: |
-        For the business unit. It is an entry of the partnership's own journal. Limits in working days pass over these days
-        from then on; the dates of all open cases follow within seconds. Days that have passed count only once a second
-        person has agreed.
+        Business unit only. Recorded in the partnership journal. Working-day limits then skip these days, and the
+        deadlines of all open cases are recalculated within seconds. Past days take effect only after a second person
+        approves.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3528,7 +3537,7 @@ paths:
             example: { from: "2026-12-24", until: "2026-12-31", name: "Office closed at Christmas" }
       responses:
         "200":
-          description: The closed days as they are now.
+          description: The updated non-working days.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ClosureDays" }
@@ -3547,8 +3556,8 @@ paths:
     post:
       operationId: previewClosureDays
       tags: [people]
-      summary: Which dates would move if these days were closed
-      description: For the business unit. Nothing is stored.
+      summary: Preview the deadlines that a closure would move
+      description: Business unit only. Nothing is stored.
       requestBody:
         required: true
         content:
@@ -3557,7 +3566,7 @@ paths:
             example: { from: "2026-12-24", until: "2026-12-31", name: "Office closed at Christmas" }
       responses:
         "200":
-          description: Each date that would be another, in the cases that open for the caller.
+          description: Each deadline that would change, in the cases that the caller can access.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ForetoldDates" }
@@ -3576,16 +3585,16 @@ paths:
       - name: place
         in: path
         required: true
-        description: The place of the closure.
+        description: The sequence number of the closure's entry.
         schema: { type: integer, format: int64, minimum: 1 }
     get:
       operationId: previewClosure
       tags: [people]
-      summary: Which dates would move if what waits about a closure were agreed to, or else if it were taken back
-      description: For the business unit. Nothing is stored.
+      summary: Preview the deadlines moved by approving a closure's pending change, or else by withdrawing the closure
+      description: Business unit only. Nothing is stored.
       responses:
         "200":
-          description: Each date that would be another, in the cases that open for the caller.
+          description: Each deadline that would change, in the cases that the caller can access.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ForetoldDates" }
@@ -3599,15 +3608,15 @@ paths:
       - name: place
         in: path
         required: true
-        description: The place of the closure.
+        description: The sequence number of the closure's entry.
         schema: { type: integer, format: int64, minimum: 1 }
     post:
       operationId: openDays
       tags: [people]
-      summary: Take back that days were closed
+      summary: Withdraw a closure
       description: |
-        For the business unit. Where days have passed, or something would no longer be overdue, it counts only once a second
-        person has agreed.
+        Business unit only. If the days are in the past, or a task would no longer be overdue, the withdrawal takes
+        effect only after a second person approves.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3617,7 +3626,7 @@ paths:
             schema: { $ref: "#/components/schemas/DaysToOpen" }
       responses:
         "200":
-          description: The closed days as they are now.
+          description: The updated non-working days.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ClosureDays" }
@@ -3637,13 +3646,13 @@ paths:
       - name: place
         in: path
         required: true
-        description: The place of the entry that waits, as `asked` names it.
+        description: The sequence number of the pending entry, from `asked`.
         schema: { type: integer, format: int64, minimum: 1 }
     post:
       operationId: answerClosureDays
       tags: [people]
-      summary: Answer as the second person, or give up what one entered oneself
-      description: For the business unit. Nobody agrees to what they entered themselves.
+      summary: Approve or reject a pending change, or cancel your own
+      description: Business unit only. Users cannot approve their own entries.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3653,7 +3662,7 @@ paths:
             schema: { $ref: "#/components/schemas/SecondAnswer" }
       responses:
         "200":
-          description: The closed days as they are now.
+          description: The updated non-working days.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ClosureDays" }
@@ -3672,11 +3681,11 @@ paths:
     get:
       operationId: showMail
       tags: [people]
-      summary: How the caller is told by mail, and what did not go out
-      description: What did not go out, and who has no address, is for the business unit; everybody else gets none.
+      summary: Get the caller's email settings and any undelivered emails
+      description: Undelivered emails and people with no email address are listed only for the business unit.
       responses:
         "200":
-          description: Both.
+          description: The email settings and status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Mail" }
@@ -3689,8 +3698,8 @@ paths:
     post:
       operationId: chooseMail
       tags: [people]
-      summary: Get one mail a day, or each by itself
-      description: For the caller. Invitations to meetings and notices come at once either way.
+      summary: Choose a daily digest or individual emails
+      description: Applies to the caller. Meeting invitations and notices are always sent immediately.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3701,7 +3710,7 @@ paths:
             example: { daily: true }
       responses:
         "200":
-          description: Mail as it is now.
+          description: The updated email settings and status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Mail" }
@@ -3720,8 +3729,8 @@ paths:
     post:
       operationId: sendAgain
       tags: [people]
-      summary: Send a mail again that did not go out
-      description: For the business unit.
+      summary: Retry an undelivered email
+      description: Business unit only.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -3732,7 +3741,7 @@ paths:
             example: { mail: 01kc0t9x4c0000000000000000 }
       responses:
         "200":
-          description: Mail as it is now.
+          description: The updated email settings and status.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Mail" }
@@ -3751,14 +3760,14 @@ paths:
     get:
       operationId: listPeople
       tags: [people]
-      summary: Everybody with what they hold, held or are to hold, and the vacant seats
+      summary: List people with their past, current and future appointments, and the vacant seats
       description: |
-        `state` and the vacancies are told of one day. What somebody may do comes from these
-        appointments and is read anew with each request.
+        `state` and the vacancies are as of one date. Permissions come from these appointments and are evaluated on
+        each request.
       parameters:
         - name: day
           in: query
-          description: The day they are told of; today if it is left out.
+          description: The date to report on. Defaults to today.
           schema: { type: string, format: date, example: "2026-01-14" }
       responses:
         "200": { $ref: "#/components/responses/PeopleNow" }
@@ -3772,12 +3781,12 @@ paths:
     post:
       operationId: recordOnPeople
       tags: [people]
-      summary: Record an entry in the journal of the partnership
+      summary: Record an entry in the partnership journal
       description: |
-        `do` says which: a person's name, an invitation, how somebody is reached, an appointment, its end, that
-        an entry was wrong, or an erasure.
-        An appointment that a rule excludes is refused with it, also as a report. Nobody appoints
-        themself. `withdraw-appointment` and `erase` rest on what was seen and need `If-Match`. Takes at most 64 kB.
+        `do` selects the operation: a person's name, an invitation, contact details, an appointment, its end, the
+        withdrawal of a wrong entry, or an erasure. An appointment that a rule excludes is refused with that rule,
+        even as a report. Users cannot appoint themselves. `withdraw-appointment` and `erase` require `If-Match`.
+        Maximum body size: 64 kB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/ifMatch"
@@ -3788,19 +3797,19 @@ paths:
             schema: { $ref: "#/components/schemas/PeopleEntry" }
             examples:
               name-person:
-                summary: A person is known here
+                summary: Add a person
                 value: { do: name-person, person: 8f14e45f, name: Ann Carter }
               invite-person:
-                summary: Somebody is invited, and holds a post once they have come in
+                summary: Invite a person to a post
                 value: { do: invite-person, address: ann.carter@example.org, name: Ann Carter, agency: icb, kind: post, post: designated-nurse, from: "2026-04-01" }
               appoint:
-                summary: A person is to hold a seat for two years
+                summary: Appoint a person to a seat for two years
                 value: { do: appoint, person: 8f14e45f, agency: icb, kind: seat, body: review-panel, seat: health, from: "2026-04-01", until: "2028-03-31" }
               end-appointment:
-                summary: It ends at once
+                summary: End an appointment immediately
                 value: { do: end-appointment, appointment: 01kc0t9x4c0000000000000000, because: left }
               erase:
-                summary: Erase the name of somebody who left long ago
+                summary: Erase the name of a person who left long ago
                 value: { do: erase, values: [{ place: 7, field: name }], reason: Asked for by the person and granted., confirm: cannot be undone }
       responses:
         "200": { $ref: "#/components/responses/PeopleNow" }
@@ -3821,13 +3830,13 @@ paths:
     get:
       operationId: getPeopleJournal
       tags: [people]
-      summary: Every entry of the partnership's own journal with its verdict and hashes
-      description: For those who appoint and for the scrutineer. The reading is recorded.
+      summary: Get the partnership journal, with each entry's verdict and hashes
+      description: For users who make appointments, and scrutineers. Recorded in the access log.
       parameters:
         - $ref: "#/components/parameters/sincePlace"
       responses:
         "200":
-          description: The entries in order, and whether the chain holds.
+          description: The entries in order, and whether the hash chain is intact.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PeopleJournal" }
@@ -3839,11 +3848,11 @@ paths:
     get:
       operationId: getDescription
       tags: [about]
-      summary: This description
+      summary: Get this OpenAPI specification
       security: []
       responses:
         "200":
-          description: OpenAPI in YAML.
+          description: The specification in YAML.
           content:
             application/yaml:
               schema: { type: string }
@@ -3852,7 +3861,7 @@ paths:
     get:
       operationId: getLanguageReference
       tags: [about]
-      summary: The language that frameworks are written in, key by key
+      summary: Get the framework language reference
       security: []
       responses:
         "200":
@@ -3865,11 +3874,11 @@ paths:
     get:
       operationId: getLanguageSchema
       tags: [about]
-      summary: The language that frameworks are written in, as a JSON Schema
+      summary: Get the JSON Schema of the framework language
       security: []
       responses:
         "200":
-          description: A JSON Schema (draft 2020-12), which an editor can check a framework by.
+          description: A JSON Schema (draft 2020-12) for validating a framework in an editor.
           content:
             application/schema+json:
               schema: { type: string }
@@ -3879,12 +3888,12 @@ paths:
       - name: problem
         in: path
         required: true
-        description: The last part of a problem's type.
+        description: The last path segment of a problem's type.
         schema: { type: string, example: refused }
     get:
       operationId: getProblemType
       tags: [about]
-      summary: What a kind of problem means
+      summary: Get the explanation of a problem type
       security: []
       responses:
         "200":
@@ -3902,32 +3911,32 @@ components:
       scheme: bearer
       bearerFormat: JWT
       description: |
-        A token of the organisation's sign-in, signed with RS256 or ES256 by the issuer that this service
-        trusts, for this service. `sub` is the person. Groups and roles in it are not read.
+        A token for this service from the trusted OIDC provider, signed with RS256 or ES256. `sub` identifies the
+        user. Group and role claims are ignored.
 
   parameters:
     partnership:
       name: partnership
       in: path
       required: true
-      description: The id of a partnership in which the person holds something.
+      description: The id of a partnership in which the caller has a role.
       schema: { type: string, pattern: "[a-z][a-z0-9-]{1,39}", example: northshire }
     callback:
       name: callback
       in: path
       required: true
-      description: The id of a program that is told.
+      description: The id of a webhook.
       schema: { type: string, example: 01kc0t9x4c0000000000000000 }
     sincePlace:
       name: since
       in: query
-      description: Only entries after this place.
+      description: Only entries after this sequence number.
       schema: { type: integer, format: int64, minimum: 0, default: 0 }
     opened:
       name: opened
       in: path
       required: true
-      description: The id of a partnership of the service.
+      description: The id of a partnership.
       schema: { type: string, pattern: "[a-z][a-z0-9-]{1,39}", example: ashmere }
     draft:
       name: draft
@@ -3939,25 +3948,25 @@ components:
       name: version
       in: path
       required: true
-      description: "Which version of the minutes, from 1."
+      description: "The version of the minutes, starting at 1."
       schema: { type: integer, format: int32, minimum: 1 }
     reference:
       name: reference
       in: path
       required: true
-      description: The reference of a case, as people quote it.
+      description: The case reference.
       schema: { type: string, example: "2026-0007" }
     body:
       name: body
       in: path
       required: true
-      description: The id of a body of the framework.
+      description: The id of a body in the framework.
       schema: { type: string, example: review-panel }
     duty:
       name: duty
       in: path
       required: true
-      description: The id of a duty outside any one review.
+      description: The id of a standing duty (one outside any review).
       schema: { type: string, example: rapid-review-audit }
     meeting:
       name: meeting
@@ -3968,78 +3977,77 @@ components:
     page:
       name: page
       in: query
-      description: Which page, from 1.
+      description: The page number, starting at 1.
       schema: { type: integer, minimum: 1, default: 1 }
     idempotencyKey:
       name: Idempotency-Key
       in: header
       description: |
-        Makes it safe to send the request again: the same key with the same body gives the same
-        answer and records nothing twice. Scoped to partnership, person and operation. The same key
-        with another body is refused.
+        Makes the request safe to retry: the same key with the same body returns the same response and records nothing
+        twice. Scoped to the partnership, user and operation. The same key with a different body is refused.
       schema: { type: string, minLength: 8, maxLength: 80, example: 0b9f6c1e-5d0b-4d5c-9a60-8d1f6a0e7c11 }
     ifMatch:
       name: If-Match
       in: header
-      description: The ETag of the state that the act rests on. One tag, in quotation marks.
+      description: The ETag of the state that the request is based on. One quoted tag.
       schema: { type: string, example: '"3f2a"' }
     ifNoneMatch:
       name: If-None-Match
       in: header
-      description: The `Candour-Answer-Tag` of an answer that the program has, as it came. An ETag never matches here.
+      description: The `Candour-Answer-Tag` of an earlier response, exactly as received. An ETag never matches here.
       schema: { type: string, example: '"9c41"' }
 
   headers:
     AnswerTag:
-      description: Changes with anything that this answer says, but the moment of asking. Send it back as If-None-Match.
+      description: Changes whenever anything in the response changes, except the request time. Send it as If-None-Match.
       schema: { type: string }
     ETag:
-      description: Changes with every entry. Send it back as If-Match.
+      description: Changes with every journal entry. Send it as If-Match.
       schema: { type: string }
 
   responses:
     TheSame:
-      description: The answer would be the same, but for the moment of asking in `knownAt` and `about`. It counts as a reading.
+      description: Not modified, apart from the request time in `knownAt` and `about`. The access is still logged.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
         Candour-Answer-Tag: { $ref: "#/components/headers/AnswerTag" }
     DraftNow:
-      description: The draft as it now stands.
+      description: The current draft.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Draft" }
     CaseNow:
-      description: The case as it now stands.
+      description: The current case.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/CaseFile" }
     MeetingNow:
-      description: The meeting as it now stands.
+      description: The current meeting.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Meeting" }
     BodyNow:
-      description: The body as it now stands.
+      description: The current state of the body.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Body" }
     PeopleNow:
-      description: The people of the partnership as they now stand.
+      description: The partnership's current people list.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/People" }
     BadInput:
-      description: The body is not JSON (with line and column), or fields are missing, unknown or cannot be what was sent.
+      description: The request body is not valid JSON (the line and column are given), or fields are missing, unknown or invalid.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
@@ -4051,81 +4059,81 @@ components:
             reasons:
               - { says: "“hapened” is not known here.", kind: input, remedy: "Did you mean “happened”?", field: hapened }
     NotSignedIn:
-      description: No token, or one that does not hold.
+      description: The token is missing or invalid.
       headers:
         WWW-Authenticate: { schema: { type: string }, description: The bearer challenge. }
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     NotYours:
-      description: Nothing the person holds here lets them do this.
+      description: The caller has no role that permits this operation.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     NotFound:
-      description: Nothing here, or nothing here for this person. The answer does not say which.
+      description: The resource does not exist or the caller has no access to it. The response does not say which.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     KeyReused:
-      description: The idempotency key was sent before with another body.
+      description: The idempotency key was already used with a different body.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     CaseChanged:
-      description: The tag is not that of the present state, which the problem holds.
+      description: The ETag does not match the current state, which the problem includes.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/CaseChangedProblem" }
     MinutesNow:
-      description: The minutes as they stand.
+      description: The current minutes.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Minutes" }
     MeetingChanged:
-      description: The tag is not that of the present state, which the problem holds.
+      description: The ETag does not match the current state, which the problem includes.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/MeetingChangedProblem" }
     PeopleChanged:
-      description: The tag is not that of the present state, which the problem holds.
+      description: The ETag does not match the current state, which the problem includes.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/PeopleChangedProblem" }
     DraftChanged:
-      description: Somebody else changed the same part meanwhile. Nothing was saved; `current` has the newest draft with what clashes.
+      description: Another user changed the same part. Nothing was saved; `current` has the latest draft and the conflicts.
       headers:
         ETag: { $ref: "#/components/headers/ETag" }
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/DraftChangedProblem" }
     TooLarge:
-      description: The body is larger than this address takes.
+      description: The request body exceeds this endpoint's size limit.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     TooOften:
-      description: This was asked too often in a short time.
+      description: The rate limit was exceeded.
       headers:
-        Retry-After: { schema: { type: integer }, description: In how many seconds it may be asked again. }
+        Retry-After: { schema: { type: integer }, description: The number of seconds to wait before retrying. }
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     NotAFormat:
-      description: The body is not sent as application/json.
+      description: The request body is not application/json.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     Refused:
-      description: Something stands against it. Every reason is listed; nothing was recorded but the refusal.
+      description: The request was refused. All reasons are listed; only the refusal was recorded.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
@@ -4144,7 +4152,7 @@ components:
                   level: refuse
                   cites: { document: Northshire handbook 2025, section: Terms of reference }
     TagNeeded:
-      description: The act rests on what was seen, and no If-Match was sent.
+      description: This operation requires an If-Match header.
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
@@ -4157,35 +4165,34 @@ components:
   schemas:
     When:
       type: string
-      description: A day in Europe/London, or a time with its offset from UTC.
+      description: A date in Europe/London, or a timestamp with its UTC offset.
       pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}(T.+)?$"
       example: "2026-01-14"
     GivenWhen:
       type: string
       maxLength: 200
-      description: A day in Europe/London, or a time with its offset from UTC, in the years 1900 to 2150.
+      description: A date in Europe/London, or a timestamp with its UTC offset, in the years 1900 to 2150.
       pattern: "^(19[0-9]{2}|20[0-9]{2}|21[0-4][0-9]|2150)-[0-9]{2}-[0-9]{2}(T.+)?$"
       example: "2026-01-14"
     GivenDay:
       type: string
       format: date
-      description: A day in Europe/London, in the years 1900 to 2150.
+      description: A date in Europe/London, in the years 1900 to 2150.
       pattern: "^(19[0-9]{2}|20[0-9]{2}|21[0-4][0-9]|2150)-[0-9]{2}-[0-9]{2}$"
       example: "2026-01-14"
     AnswerMap:
       type: object
       description: |
-        Answers by the id of a fact or question of the framework: true or false, the id of an
-        option, a day or time in the years 1900 to 2150, a whole number, a text of one line and at most
-        200 characters, a narrative of at most 20,000, or for a group or a chronology a list of entries, each with
-        answers by the id of its part. Of a date that is known in part the month and year, such as
-        2019-03, or the year is an answer. Not known is `{"notKnown": true}`; where the question takes
-        none for an answer, none is `{"none": true}`.
+        Answers, keyed by the id of a fact or question in the framework. A value is true or false, an option id, a
+        date or timestamp in the years 1900 to 2150, an integer, a single line of at most 200 characters or a
+        narrative of at most 20,000. For a group or chronology it is a list of entries, each with answers keyed by
+        part id. A partial date is a year and month, such as 2019-03, or a year. Use `{"notKnown": true}` for not
+        known, and `{"none": true}` for none if the question allows it.
       additionalProperties: true
       example: { child: true, born: "2019-03-04", ethnicity: { notKnown: true } }
     ShownNumber:
       type: object
-      description: A number, or that it (or what it leaves of the whole) is fewer than so many but not none.
+      description: "A count or, if it is suppressed, a threshold: the count (or the remainder of the total) is below the threshold but not zero."
       additionalProperties: false
       properties:
         value: { type: integer, format: int64 }
@@ -4205,16 +4212,16 @@ components:
       properties:
         partnership: { type: string }
         name: { type: string, description: The partnership's name. }
-        concept: { type: string, description: The kind of review in the terms that partnerships share. }
+        concept: { type: string, description: "The kind of review, as a category common to all partnerships." }
         reviews: { $ref: "#/components/schemas/ShownNumber" }
         stages:
           type: object
-          description: "By stage: recommended, endorsed, decided, ended. A stage that none reached is left out."
+          description: "By stage: recommended, endorsed, decided, ended. A stage that no review reached is omitted."
           additionalProperties: { $ref: "#/components/schemas/ScrutinyDays" }
         concerns:
           type: object
           description: >
-            In how many reviews it is found: late, overdue, inquorate, dissent, overridden, extended,
+            The number of reviews with each concern: late, overdue, inquorate, dissent, overridden, extended,
             unanswered.
           additionalProperties: { $ref: "#/components/schemas/ShownNumber" }
     ScrutinyDays:
@@ -4225,7 +4232,7 @@ components:
       properties:
         reached: { $ref: "#/components/schemas/ShownNumber" }
         median: { $ref: "#/components/schemas/ShownNumber" }
-        fourInFive: { allOf: [ { $ref: "#/components/schemas/ShownNumber" } ], description: "Within how many days four in five of those had reached it." }
+        fourInFive: { allOf: [ { $ref: "#/components/schemas/ShownNumber" } ], description: "The number of days within which four in five of those reviews reached the stage." }
     ScrutinyReviews:
       type: object
       required: [from, to, reviews]
@@ -4247,11 +4254,11 @@ components:
           type: object
           description: Calendar days from the referral to each stage it reached.
           additionalProperties: { type: integer, format: int64 }
-        decided: { type: array, items: { type: string }, description: What its decisions came to in shared terms. }
+        decided: { type: array, items: { type: string }, description: "The outcomes of the review's decisions, as common categories." }
         limitsInTime: { type: integer }
         concerns:
           type: object
-          description: How often each concern is found in it; what is not found is left out.
+          description: The count of each concern in the review. Concerns that do not occur are omitted.
           additionalProperties: { type: integer }
     DaysToClose:
       type: object
@@ -4260,19 +4267,19 @@ components:
       properties:
         from: { $ref: "#/components/schemas/GivenDay" }
         until: { $ref: "#/components/schemas/GivenDay" }
-        name: { type: string, maxLength: 60, description: "Why, in a few words, for everybody to read. It cannot be erased: name nobody." }
+        name: { type: string, maxLength: 60, description: "A short reason, visible to all users. It cannot be erased, so do not include names." }
     DaysToOpen:
       type: object
       required: [reason]
       additionalProperties: false
       properties:
-        reason: { type: string, maxLength: 20000, description: Why these days are worked after all. }
+        reason: { type: string, maxLength: 20000, description: The reason for making these working days again. }
     SecondAnswer:
       type: object
       additionalProperties: false
       properties:
         agrees: { type: boolean, default: false }
-        reason: { type: string, maxLength: 20000, description: "Why not, where the caller does not agree." }
+        reason: { type: string, maxLength: 20000, description: "The reason, if the caller does not approve." }
     AgencyMails:
       type: object
       required: [mails]
@@ -4299,34 +4306,34 @@ components:
       required: [step, name, says, to, withoutAddress, byHand, canBeSent]
       additionalProperties: false
       properties:
-        review: { type: string, description: Absent for a duty of the case itself. }
+        review: { type: string, description: Absent for a case duty. }
         step: { type: string }
-        name: { type: string, description: What the framework calls the step. }
-        says: { type: string, description: What the mail says it is about. }
-        to: { type: array, description: Who gets it by mail., items: { $ref: "#/components/schemas/Unreached" } }
-        withoutAddress: { type: array, description: Who is meant and has no work email address., items: { $ref: "#/components/schemas/Unreached" } }
-        byHand: { type: array, description: Who else is to be told by no mail from here., items: { type: string } }
+        name: { type: string, description: The step's name in the framework. }
+        says: { type: string, description: What the email says the notice is about. }
+        to: { type: array, description: The email recipients., items: { $ref: "#/components/schemas/Unreached" } }
+        withoutAddress: { type: array, description: Recipients who have no work email address., items: { $ref: "#/components/schemas/Unreached" } }
+        byHand: { type: array, description: "Other recipients, who must be notified outside the service.", items: { type: string } }
         canBeSent: { type: boolean }
         sent: { $ref: "#/components/schemas/NoticeOnItsWay" }
-        told: { type: array, description: "Who was told by mail before, where others are still to be told.", items: { $ref: "#/components/schemas/Unreached" } }
+        told: { type: array, description: "Recipients already emailed, if others remain to be notified.", items: { $ref: "#/components/schemas/Unreached" } }
     NoticeOnItsWay:
       type: object
-      description: A notice that was sent, and has not gone to everybody.
+      description: A notice that was sent but has not reached all recipients.
       required: [since, waits, failed]
       additionalProperties: false
       properties:
         since: { type: string, format: date-time }
-        waits: { type: array, description: Whom it has still to reach., items: { $ref: "#/components/schemas/Unreached" } }
-        failed: { type: array, description: Whom it did not reach. Somebody has to see to it., items: { $ref: "#/components/schemas/Unreached" } }
+        waits: { type: array, description: Recipients for whom delivery is pending., items: { $ref: "#/components/schemas/Unreached" } }
+        failed: { type: array, description: Recipients for whom delivery failed. These need manual follow-up., items: { $ref: "#/components/schemas/Unreached" } }
     Mail:
       type: object
       required: [daily, notSent, unreached]
       additionalProperties: false
       properties:
-        address: { type: string, description: The work email address of the caller. }
-        daily: { type: boolean, description: Whether the caller gets one mail a day. }
+        address: { type: string, description: The caller's work email address. }
+        daily: { type: boolean, description: Whether the caller gets a daily digest. }
         notSent: { type: array, items: { $ref: "#/components/schemas/MailNotSent" } }
-        unreached: { type: array, description: Who holds something today and has no address., items: { $ref: "#/components/schemas/Unreached" } }
+        unreached: { type: array, description: People who have a role today but no email address., items: { $ref: "#/components/schemas/Unreached" } }
     MailNotSent:
       type: object
       required: [mail, person, references, says, remedy, since]
@@ -4334,11 +4341,11 @@ components:
       properties:
         mail: { type: string }
         person: { type: string }
-        references: { type: array, items: { type: string }, description: "The cases it is about, of those that open for the caller." }
-        says: { type: string, description: Why it did not go out. }
+        references: { type: array, items: { type: string }, description: "The related cases that the caller can access." }
+        says: { type: string, description: The reason for the failure. }
         remedy: { type: string }
         since: { type: string, format: date-time }
-        next: { type: string, format: date-time, description: When it is tried again. Without it somebody has to see to it. }
+        next: { type: string, format: date-time, description: "The time of the next retry. If absent, manual follow-up is needed." }
     Unreached:
       type: object
       required: [person, name]
@@ -4360,17 +4367,17 @@ components:
         mail: { type: string, maxLength: 200 }
     ChangeKind:
       type: string
-      description: What kind of change of a case it is.
+      description: The type of change to a case.
       enum: [case-referred, review-opened, step-done, decision-made, action-changed, answers-erased, case-changed]
     ProgramToTell:
       type: object
       required: [address]
       additionalProperties: false
       properties:
-        address: { type: string, maxLength: 2000, description: "Where it takes a POST: https, from anywhere." }
+        address: { type: string, maxLength: 2000, description: "The webhook URL, which must use https and accept a POST from anywhere." }
         kinds:
           type: array
-          description: Of which changes it is told; left out or empty means all.
+          description: The types of change to send. Omitted or empty means all.
           items: { $ref: "#/components/schemas/ChangeKind" }
     ChangeToTell:
       type: object
@@ -4383,13 +4390,13 @@ components:
       required: [set, past, more, held]
       additionalProperties: false
       properties:
-        set: { type: boolean, description: Whether the policy says how long anything is kept. }
-        past: { type: array, description: "What is past its time and not on hold, the longest past first.", items: { $ref: "#/components/schemas/KeptRecord" } }
-        more: { type: boolean, description: Whether more is past its time than the 100 that are listed. }
-        held: { type: array, description: "All that is on hold, past its time or not.", items: { $ref: "#/components/schemas/KeptRecord" } }
+        set: { type: boolean, description: Whether the policy sets any retention period. }
+        past: { type: array, description: "Records due for disposal and not on hold, longest overdue first.", items: { $ref: "#/components/schemas/KeptRecord" } }
+        more: { type: boolean, description: Whether more records are due for disposal than the 100 listed. }
+        held: { type: array, description: "All records on legal hold, whether or not they are due for disposal.", items: { $ref: "#/components/schemas/KeptRecord" } }
     KeptRecord:
       type: object
-      description: A case, with its `reference`, a meeting, with `body` and `meeting`, or a `person`.
+      description: A case (with `reference`), a meeting (with `body` and `meeting`) or a `person`.
       required: [title, counted]
       additionalProperties: false
       properties:
@@ -4398,23 +4405,23 @@ components:
         body: { type: string }
         meeting: { type: string }
         person: { type: string }
-        until: { type: string, format: date, description: "The last day on which it is kept. Left out while a case goes on or somebody has not left, and where the policy is silent." }
-        counted: { type: string, description: "How that day is counted, or why there is none." }
+        until: { type: string, format: date, description: "The last day of the retention period. Absent while the case is live or the person has not left, or if the policy sets no period." }
+        counted: { type: string, description: "How that date is calculated, or why there is none." }
         rule: { $ref: "#/components/schemas/Rule" }
-        held: { type: string, format: date, description: Since when it is on hold. }
-        erased: { type: string, format: date, description: When it was erased. }
+        held: { type: string, format: date, description: When the legal hold was placed. }
+        erased: { type: string, format: date, description: When the record was erased. }
     Retention:
       type: object
       required: [kept, answers, files, against]
       additionalProperties: false
       properties:
         kept: { $ref: "#/components/schemas/KeptRecord" }
-        holdBy: { type: string, description: Who put it on hold. }
+        holdBy: { type: string, description: Who placed the legal hold. }
         holdReason: { type: string }
-        answers: { type: integer, description: How many personal answers an erasure removes. }
-        files: { type: integer, description: How many files it removes. }
+        answers: { type: integer, description: The number of personal answers that erasure would remove. }
+        files: { type: integer, description: The number of files that erasure would remove. }
         impact: { $ref: "#/components/schemas/ErasureImpact" }
-        against: { type: array, description: "Why it cannot be erased today; empty when it can.", items: { $ref: "#/components/schemas/Reason" } }
+        against: { type: array, description: "The reasons why the record cannot be erased today. Empty if it can.", items: { $ref: "#/components/schemas/Reason" } }
     StoredData:
       type: object
       required: [title, items]
@@ -4430,10 +4437,10 @@ components:
       additionalProperties: false
       properties:
         id: { type: string }
-        place: { type: integer, format: int64, description: Its journal entry. Left out for a draft. }
+        place: { type: integer, format: int64, description: The sequence number of its journal entry. Absent for a draft. }
         label: { type: string }
         detail: { type: string, description: Who recorded it and when. }
-        hidden: { type: boolean, description: Whether the caller cannot read it. }
+        hidden: { type: boolean, description: Whether the item is hidden from the caller. }
     ErasureImpact:
       description: What an erasure changes besides the chosen items.
       type: object
@@ -4451,8 +4458,8 @@ components:
       additionalProperties: false
       properties:
         deleted: { type: integer }
-        redacted: { type: integer, description: "Those that quote an erased answer, which is replaced by a marker." }
-        kept: { type: integer, description: Those that are left unchanged. }
+        redacted: { type: integer, description: "Drafts that quote an erased answer, which is replaced by a marker." }
+        kept: { type: integer, description: Drafts that are left unchanged. }
     EraseItems:
       type: object
       required: [items, reason, confirm]
@@ -4461,7 +4468,7 @@ components:
         reason: { type: string, maxLength: 20000 }
         confirm: { type: string, enum: [cannot be undone] }
     RetentionEntry:
-      description: "What may be done about keeping a record, told apart by `do`."
+      description: "A retention operation, selected by `do`."
       oneOf:
         - $ref: "#/components/schemas/PlaceHold"
         - $ref: "#/components/schemas/LiftHold"
@@ -4473,21 +4480,21 @@ components:
           lift-hold: "#/components/schemas/LiftHold"
           erase-record: "#/components/schemas/EraseRecord"
     PlaceHold:
-      description: Nothing of the record can be erased until the hold is lifted, no single answer either.
+      description: Places a legal hold. Nothing in the record, not even a single answer, can be erased until it is lifted.
       type: object
       required: [do, reason]
       properties:
         do: { type: string, enum: [place-hold] }
         reason: { type: string, maxLength: 20000 }
     LiftHold:
-      description: The hold stands no longer.
+      description: Lifts the legal hold.
       type: object
       required: [do, reason]
       properties:
         do: { type: string, enum: [lift-hold] }
         reason: { type: string, maxLength: 20000 }
     EraseRecord:
-      description: Erases all that is personal in the record, for good. Refused while it is on hold, or not past its time.
+      description: Permanently erases all personal data in the record. Refused while it is on hold or within its retention period.
       type: object
       required: [do, confirm]
       properties:
@@ -4499,7 +4506,7 @@ components:
       additionalProperties: false
       properties:
         callbacks: { type: array, items: { $ref: "#/components/schemas/Callback" } }
-        notTold: { type: array, description: "What did not get through, the newest first.", items: { $ref: "#/components/schemas/NotTold" } }
+        notTold: { type: array, description: "Failed deliveries, newest first.", items: { $ref: "#/components/schemas/NotTold" } }
         made: { $ref: "#/components/schemas/CallbackSecret" }
     Callback:
       type: object
@@ -4507,11 +4514,11 @@ components:
       additionalProperties: false
       properties:
         callback: { type: string }
-        server: { type: string, description: The server in its address. }
+        server: { type: string, description: The host in the webhook URL. }
         kinds: { type: array, items: { $ref: "#/components/schemas/ChangeKind" } }
-        by: { type: string, description: Who set it. }
+        by: { type: string, description: Who registered the webhook. }
         since: { type: string, format: date-time }
-        silent: { type: boolean, description: "Whether they hold nothing here any more, so that it is told nothing." }
+        silent: { type: boolean, description: "Whether nothing is sent because that user no longer has a role in the partnership." }
     NotTold:
       type: object
       required: [change, server, says, why, since]
@@ -4519,14 +4526,14 @@ components:
       properties:
         change: { type: string }
         server: { type: string }
-        says: { type: string, description: "What it was to be told of, in words." }
-        reference: { type: string, description: "The case, where it opens for the caller." }
+        says: { type: string, description: "A description of the change." }
+        reference: { type: string, description: "The case reference, if the caller can access the case." }
         why: { type: string }
         since: { type: string, format: date-time }
-        next: { type: string, format: date-time, description: When it is tried again. Left out where somebody has to see to it. }
+        next: { type: string, format: date-time, description: "The time of the next retry. If absent, manual follow-up is needed." }
     CallbackSecret:
       type: object
-      description: By this the program knows that a message is from this service. It is answered this once.
+      description: The secret for verifying message signatures. Returned only once.
       required: [callback, secret]
       additionalProperties: false
       properties:
@@ -4535,23 +4542,23 @@ components:
     ToldChange:
       type: object
       description: |
-        What a program gets, with the headers `webhook-id` (the same however often it is tried), `webhook-timestamp` and
-        `webhook-signature`. It answers with a status from 200 to 299 once it has it.
+        The webhook payload, sent with the headers `webhook-id` (unchanged on retries), `webhook-timestamp` and
+        `webhook-signature`. The receiver acknowledges it with a status from 200 to 299.
       required: [id, kind, time, partnership, link]
       properties:
-        id: { type: string, description: Ids of one case are in the order of its changes. }
-        kind: { type: string, description: "One of `ChangeKind`, or `program-told` in the first message, which is of no case." }
-        time: { type: string, format: date-time, description: When it was recorded. }
+        id: { type: string, description: The ids for one case sort in the order of its changes. }
+        kind: { type: string, description: "A `ChangeKind`, or `program-told` in the first message, which concerns no case." }
+        time: { type: string, format: date-time, description: When the change was recorded. }
         partnership: { type: string }
         reference: { type: string }
-        link: { type: string, format: uri, description: Where the case is read in this interface. }
+        link: { type: string, format: uri, description: The case's URL in this API. }
     ReferralForms:
       type: object
       required: [framework, agencies, forms]
       additionalProperties: false
       properties:
-        framework: { type: integer, description: The version of the policy. }
-        agencies: { type: array, description: Those for which the caller may refer., items: { $ref: "#/components/schemas/StepOutcome" } }
+        framework: { type: integer, description: The policy version. }
+        agencies: { type: array, description: The agencies on whose behalf the caller may refer., items: { $ref: "#/components/schemas/StepOutcome" } }
         forms: { type: array, items: { $ref: "#/components/schemas/ReferralForm" } }
     ReferralForm:
       type: object
@@ -4571,40 +4578,40 @@ components:
       additionalProperties: false
       properties:
         ask: { $ref: "#/components/schemas/Ask" }
-        needed: { type: boolean, description: "Whether the referral is refused without it, where it is asked." }
+        needed: { type: boolean, description: "Whether an answer is required when the question applies." }
         onlyWhen: { $ref: "#/components/schemas/TurnsOn" }
     TurnsOn:
       type: object
-      description: The cases that something is for.
+      description: The condition under which an item applies.
       required: [facts, test]
       additionalProperties: false
       properties:
-        facts: { type: array, items: { type: string }, description: The facts that decide it. }
+        facts: { type: array, items: { type: string }, description: The facts that the condition uses. }
         test: { $ref: "#/components/schemas/Finding" }
     ClosureDays:
       type: object
       required: [manages, closures, holidays, holidaysKnownUntil]
       additionalProperties: false
       properties:
-        manages: { type: boolean, description: Whether the caller may close days and open them again. }
+        manages: { type: boolean, description: Whether the caller may add and withdraw closures. }
         closures: { type: array, items: { $ref: "#/components/schemas/Closure" } }
         holidays: { type: array, items: { $ref: "#/components/schemas/BankHoliday" } }
-        holidaysKnownUntil: { type: string, format: date, description: "Up to this day bank holidays are published. What is counted past it may still move." }
+        holidaysKnownUntil: { type: string, format: date, description: "The date up to which bank holidays are published. Later deadlines are provisional." }
     Closure:
       type: object
       required: [place, from, until, name, state, recorded]
       additionalProperties: false
       properties:
-        place: { type: integer, format: int64, description: "Of its entry in the partnership's own journal." }
+        place: { type: integer, format: int64, description: "The sequence number of its entry in the partnership journal." }
         from: { type: string, format: date }
         until: { type: string, format: date, description: The last day. }
         name: { type: string }
         state:
           type: string
           enum: [to-close, closed, to-open, open]
-          description: "`to-close` and `to-open` wait for a second person; until then the days are open, or closed, as before."
+          description: "`to-close` and `to-open` await a second person's approval. Until then the days keep their previous status."
         recorded: { type: string, format: date-time }
-        asked: { type: integer, format: int64, description: The place of the entry that waits for a second person. }
+        asked: { type: integer, format: int64, description: The sequence number of the entry that awaits approval. }
     BankHoliday:
       type: object
       required: [day, name]
@@ -4620,48 +4627,48 @@ components:
         from: { type: string, format: date }
         until: { type: string, format: date }
         name: { type: string }
-        opens: { type: boolean, description: Whether the days would be open again. }
-        second: { type: boolean, description: Whether a second person has to agree. }
-        cases: { type: integer, description: How many open cases were looked at. }
+        opens: { type: boolean, description: Whether the days would become working days again. }
+        second: { type: boolean, description: Whether a second person must approve. }
+        cases: { type: integer, description: The number of open cases checked. }
         moved: { type: array, items: { $ref: "#/components/schemas/MovedDate" } }
-        outOfOrder: { type: array, description: "What would be due only after something that has to wait for it.", items: { $ref: "#/components/schemas/OutOfOrder" } }
+        outOfOrder: { type: array, description: "Steps that would be due later than a step that depends on them.", items: { $ref: "#/components/schemas/OutOfOrder" } }
     OutOfOrder:
       type: object
       required: [reference, review, step, nextStep, thenBefore, nextBefore, says]
       additionalProperties: false
       properties:
         reference: { type: string }
-        review: { type: string, description: Empty for duties of the case itself. }
-        step: { type: string, description: What comes first. }
-        nextStep: { type: string, description: "What has to wait for it, and is due sooner." }
-        thenBefore: { type: string, format: date-time, description: "The first instant that would be too late for the first." }
-        nextBefore: { type: string, format: date-time, description: "The same for what has to wait for it." }
-        says: { type: string, description: "Both in a sentence, for people." }
+        review: { type: string, description: Empty for case duties. }
+        step: { type: string, description: The prerequisite step. }
+        nextStep: { type: string, description: "The dependent step, which would be due sooner." }
+        thenBefore: { type: string, format: date-time, description: "The instant at which the prerequisite step would become overdue." }
+        nextBefore: { type: string, format: date-time, description: "The instant at which the dependent step would become overdue." }
+        says: { type: string, description: "A human-readable description of the conflict." }
     MovedDate:
       type: object
       required: [reference, review, step, stepName, rule, byLaw, owesName, change]
       additionalProperties: false
       properties:
         reference: { type: string }
-        review: { type: string, description: Empty for a duty of the case itself. }
+        review: { type: string, description: Empty for a case duty. }
         step: { type: string }
         stepName: { type: string }
         rule: { $ref: "#/components/schemas/Rule" }
-        byLaw: { type: boolean, description: "Whether its rule cites a law. Whether closed days move such a limit is for the partnership to confirm." }
+        byLaw: { type: boolean, description: "Whether the rule cites a law. The partnership must confirm whether closures move such a limit." }
         owesName: { type: string }
         change: { type: string, enum: [no-longer-overdue, becomes-overdue, moves] }
-        dueBefore: { type: string, format: date-time, description: "The first instant that is too late now; absent where nothing is due." }
-        thenBefore: { type: string, format: date-time, description: "The same as it would be; absent where nothing would be due." }
+        dueBefore: { type: string, format: date-time, description: "The instant at which the step currently becomes overdue. Absent if nothing is due." }
+        thenBefore: { type: string, format: date-time, description: "The instant at which it would become overdue after the change. Absent if nothing would be due." }
     SampleToDraw:
       type: object
       required: [from, to, size, seed]
       additionalProperties: false
       properties:
-        from: { type: string, format: date, description: The first day on which the first referral of a case was received. }
-        to: { type: string, format: date, description: The last such day. }
-        concept: { type: string, description: "Only cases that have a review of this kind, in shared terms; any kind if it is left out." }
-        size: { type: integer, minimum: 1, maximum: 50, description: "How many cases; where there are fewer, all are drawn." }
-        seed: { type: string, pattern: "^[A-Za-z0-9-]{1,40}$", description: "What decides which. Make one by chance, or agree on one beforehand." }
+        from: { type: string, format: date, description: The earliest date of a case's first referral. }
+        to: { type: string, format: date, description: The latest date of a case's first referral. }
+        concept: { type: string, description: "Only cases with a review in this common category. Omit for any kind." }
+        size: { type: integer, minimum: 1, maximum: 50, description: "The sample size. If there are fewer eligible cases, all are selected." }
+        seed: { type: string, pattern: "^[A-Za-z0-9-]{1,40}$", description: "The seed that determines the selection. Generate it randomly, or agree one in advance." }
     Samples:
       type: object
       required: [samples]
@@ -4673,29 +4680,30 @@ components:
       required: [place, by, capacity, at, from, to, seed]
       additionalProperties: false
       properties:
-        place: { type: integer, format: int64, description: "Of its entry in the partnership's own journal." }
-        by: { type: string, description: The name of whoever drew it. }
+        place: { type: integer, format: int64, description: "The sequence number of its entry in the partnership journal." }
+        by: { type: string, description: The name of the user who drew the sample. }
         capacity: { type: string }
         at: { type: string, format: date-time }
         from: { type: string, format: date }
         to: { type: string, format: date }
-        concept: { type: string, description: "The kind of review, in shared terms; absent where any will do." }
-        size: { type: integer, description: "How many were asked for. Absent where it is not shown to the caller." }
+        concept: { type: string, description: "The kind of review, as a common category. Absent for any kind." }
+        size: { type: integer, description: "The requested sample size. Absent if hidden from the caller." }
         seed: { type: string }
-        population: { type: integer, description: "How many cases there were to draw from. Absent where it is not shown to the caller." }
+        population: { type: integer, description: "The number of eligible cases. Absent if hidden from the caller." }
     Sample:
       type: object
       description: |
-        Where a conflict of interest closes a case of the partnership to the caller, no figure is shown that could tell of
-        it: `size` and `population` of the sample, `populationHash`, `drawn` and `repeated` are absent together. Those of a
-        sample are shown that the caller drew when the case was closed to them already, since it cannot be behind them.
+        If a conflict of interest bars the caller from any case in the partnership, figures that could reveal that
+        case are hidden: the sample's `size` and `population`, `populationHash`, `drawn` and `repeated` are all
+        absent. They are shown for a sample that the caller drew while already barred, because the case cannot have
+        affected them.
       required: [sample, cases]
       additionalProperties: false
       properties:
         sample: { $ref: "#/components/schemas/SampleRow" }
-        populationHash: { type: string, description: "SHA-256, in hex, over the references of all cases there were to draw from: sorted, each with an end of line. Absent where it is not shown to the caller." }
-        drawn: { type: integer, description: "How many were drawn. Absent where it is not shown to the caller." }
-        cases: { type: array, items: { $ref: "#/components/schemas/SampleCase" }, description: "Those of them that open for the caller, in the order of the draw." }
+        populationHash: { type: string, description: "The hex SHA-256 of the references of all eligible cases, sorted, each followed by a newline. Absent if hidden from the caller." }
+        drawn: { type: integer, description: "The number of cases drawn. Absent if hidden from the caller." }
+        cases: { type: array, items: { $ref: "#/components/schemas/SampleCase" }, description: "The sampled cases that the caller can access, in draw order." }
         repeated: { $ref: "#/components/schemas/SampleAgain" }
     SampleCase:
       type: object
@@ -4703,20 +4711,20 @@ components:
       additionalProperties: false
       properties:
         reference: { type: string }
-        number: { type: string, description: "By which it was drawn: SHA-256, in hex, over the seed, a space and the reference." }
+        number: { type: string, description: "The ranking value: the hex SHA-256 of the seed, a space and the reference." }
         received: { type: string, format: date, description: When its first referral was received. }
-        concepts: { type: array, items: { type: string }, description: Its kinds of review in shared terms. }
-        notes: { type: integer, description: How many notes of a scrutineer stand in it. }
+        concepts: { type: array, items: { type: string }, description: "The case's kinds of review, as common categories." }
+        notes: { type: integer, description: The number of scrutineer's notes on the case. }
     SampleAgain:
       type: object
-      description: "What drawing it again finds, for the caller, now. Absent where it is not shown to the caller."
+      description: "The result of repeating the draw now for the caller. Absent if hidden from the caller."
       required: [same, population, added, gone]
       additionalProperties: false
       properties:
-        same: { type: boolean, description: Whether the same cases are drawn from the same cases. }
-        population: { type: integer, description: How many cases there are to draw from now. }
-        added: { type: integer, description: How many of these were not among them then. }
-        gone: { type: integer, description: "How many of those then are not among them now, since what is recorded of them was corrected." }
+        same: { type: boolean, description: Whether the eligible cases and the selection are unchanged. }
+        population: { type: integer, description: The number of eligible cases now. }
+        added: { type: integer, description: The number of cases that have become eligible since the draw. }
+        gone: { type: integer, description: "The number of cases that are no longer eligible because their record was corrected." }
     OpenedPartnerships:
       type: object
       required: [partnerships]
@@ -4733,24 +4741,24 @@ components:
         partnership: { type: string }
         name: { type: string }
         opened: { type: string, format: date-time }
-        closed: { type: string, format: date-time, description: Since when it is closed. }
+        closed: { type: string, format: date-time, description: When the partnership was closed. }
     PartnershipToOpen:
       type: object
       required: [name, region, template, person, agency, post]
       additionalProperties: false
       properties:
         name: { type: string, maxLength: 120 }
-        region: { type: string, description: Whose bank holidays are not worked. }
-        template: { type: string, description: What its policy begins with. }
-        person: { type: string, maxLength: 120, description: The name of whoever runs it first. }
-        agency: { type: string, description: "Whom they work for, by the id in the template." }
-        post: { type: string, description: "The post by which they run it, by the id in the template." }
+        region: { type: string, description: The region whose bank holidays apply. }
+        template: { type: string, description: The template for the first policy version. }
+        person: { type: string, maxLength: 120, description: The name of the first administrator. }
+        agency: { type: string, description: "The administrator's agency, as an id in the template." }
+        post: { type: string, description: "The administrator's post, as an id in the template." }
     LinkReceived:
       type: object
       required: [link]
       additionalProperties: false
       properties:
-        link: { type: string, maxLength: 200, description: As it was received. }
+        link: { type: string, maxLength: 200, description: "The invitation link, exactly as received." }
     JoinedPartnership:
       type: object
       required: [partnership, awaitingConfirmation]
@@ -4763,8 +4771,8 @@ components:
       required: [partnership, link, until]
       additionalProperties: false
       properties:
-        partnership: { type: string, description: The id that the service gave it. }
-        link: { type: string, description: "For the person alone. It works once." }
+        partnership: { type: string, description: The generated partnership id. }
+        link: { type: string, description: "A single-use link, for the invited person only." }
         until: { type: string, format: date-time }
     PartnershipClosing:
       type: object
@@ -4777,20 +4785,20 @@ components:
       required: [sandbox, now, goesBy, people]
       additionalProperties: false
       properties:
-        sandbox: { type: string, description: "Its id, to ask for as any other partnership." }
-        now: { type: string, format: date-time, description: By its clock. }
+        sandbox: { type: string, description: "The sandbox id, used like any partnership id." }
+        now: { type: string, format: date-time, description: The current time on the sandbox clock. }
         goesBy:
           type: object
-          description: The text of the policy that it goes by.
+          description: The policy text that the sandbox uses.
           required: [says]
           additionalProperties: false
           properties:
             says: { type: string, example: version 2 of your policy }
-            version: { type: integer, description: "That version, or the one that the draft changes." }
-            draft: { type: string, description: "The draft, where it is one." }
-            revision: { type: integer, description: Which save of it. }
+            version: { type: integer, description: "The version used, or the version that the draft changes." }
+            draft: { type: string, description: "The draft, if one is used." }
+            revision: { type: integer, description: The draft's revision. }
             savedAt: { type: string, format: date-time }
-        plays: { type: string, description: "Whom the caller plays; absent until they choose." }
+        plays: { type: string, description: "The person the caller is acting as. Absent until one is selected." }
         people:
           type: array
           items:
@@ -4804,7 +4812,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        draft: { type: string, description: The draft to go by. }
+        draft: { type: string, description: The draft to use. }
     SandboxClock:
       type: object
       required: [forward]
@@ -4816,24 +4824,24 @@ components:
       required: [plays]
       additionalProperties: false
       properties:
-        plays: { type: string, description: One of its people. }
+        plays: { type: string, description: The sandbox person to act as. }
     RunningCases:
       type: object
       required: [state, sha256, by, startedAt, cases, done, there, same, others, changes, staying]
       additionalProperties: false
       properties:
         state: { type: string, enum: [running, done, stopped] }
-        sha256: { type: string, description: "Of the text that was tried, in hex." }
-        by: { type: string, description: The name of whoever began it. }
+        sha256: { type: string, description: "The hex SHA-256 of the text tested." }
+        by: { type: string, description: The name of the user who started the dry run. }
         startedAt: { type: string, format: date-time }
-        cases: { type: integer, description: How many cases are running. }
-        done: { type: integer, description: On how many it was tried. }
-        there: { type: integer, description: How many of them go by it already. }
-        same: { type: integer, description: How many of them stand by it as they did. }
-        others: { type: integer, description: How many change or stay that do not open for the caller. }
+        cases: { type: integer, description: The number of live cases. }
+        done: { type: integer, description: The number of cases processed. }
+        there: { type: integer, description: The number of cases that already use this version. }
+        same: { type: integer, description: The number of cases that would be unaffected. }
+        others: { type: integer, description: "The number of cases that would change or could not migrate, and that the caller cannot access." }
         changes:
           type: array
-          description: What becomes overdue first.
+          description: The differences, starting with those that make a step overdue.
           items:
             type: object
             required: [kind, says, review, step, rule, overdue, cases, unnamed]
@@ -4842,13 +4850,13 @@ components:
               kind:
                 type: string
                 enum: [sooner, later, dated, undated, owed-by-others, comes, goes, again, done-and-gone]
-              says: { type: string, description: The difference in words. }
-              review: { type: string, description: The name of the type of review; empty for the case itself. }
-              step: { type: string, description: Its name. }
+              says: { type: string, description: A description of the difference. }
+              review: { type: string, description: The name of the review type. Empty for a case duty. }
+              step: { type: string, description: The step's name. }
               rule: { type: string }
-              owes: { type: string, description: "Who owes it from then on, where that is what changes." }
-              by: { type: string, description: "How far the last day moves, in the unit of its limit.", example: 1 working day }
-              overdue: { type: boolean, description: Whether it is overdue by that. }
+              owes: { type: string, description: "The new owner, if the owner changes." }
+              by: { type: string, description: "How far the due date moves, in the unit of its limit.", example: 1 working day }
+              overdue: { type: boolean, description: Whether the change makes the step overdue. }
               cases:
                 type: array
                 items:
@@ -4857,22 +4865,22 @@ components:
                   additionalProperties: false
                   properties:
                     reference: { type: string }
-                    from: { type: string, format: date, description: The last day until now. }
-                    to: { type: string, format: date, description: The last day by the version that was tried. }
+                    from: { type: string, format: date, description: The current due date. }
+                    to: { type: string, format: date, description: The due date under the tested version. }
               unnamed:
                 type: array
-                description: "Cases that do not open for the caller, by their days: for whoever is asked to approve what was tried."
+                description: "Cases that the caller cannot access, grouped by due date. Shown to users asked to approve the tested text."
                 items:
                   type: object
                   required: [cases]
                   additionalProperties: false
                   properties:
-                    cases: { type: integer, description: How many. }
-                    from: { type: string, format: date, description: The last day until now. }
-                    to: { type: string, format: date, description: The last day by the version that was tried. }
+                    cases: { type: integer, description: The number of cases. }
+                    from: { type: string, format: date, description: The current due date. }
+                    to: { type: string, format: date, description: The due date under the tested version. }
         staying:
           type: array
-          description: Why cases cannot go by it now.
+          description: The reasons why cases cannot migrate now.
           items:
             type: object
             required: [says, cases, unnamed]
@@ -4881,27 +4889,27 @@ components:
               says: { type: string }
               remedy: { type: string }
               cases: { type: array, items: { type: string } }
-              unnamed: { type: integer, description: "How many others there are, for whoever is asked to approve what was tried." }
+              unnamed: { type: integer, description: "The number of other such cases. Shown to users asked to approve the tested text." }
     CasesToMove:
       type: object
       additionalProperties: false
       properties:
-        cases: { type: array, maxItems: 100, items: { type: string }, description: "By reference. Without any, all that can." }
+        cases: { type: array, maxItems: 100, items: { type: string }, description: "Case references. If there are none, all eligible cases are migrated." }
     Moves:
       type: object
       required: [version, waiting, moved, stopped, refused, staying]
       additionalProperties: false
       properties:
         version: { type: integer }
-        by: { type: string, description: The name of whoever began it. Absent where nobody has. }
-        startedAt: { type: string, format: date-time, description: Absent where nobody has begun it. }
+        by: { type: string, description: The name of the user who started the migration. Absent if none has been started. }
+        startedAt: { type: string, format: date-time, description: Absent if no migration has been started. }
         waiting: { type: integer, format: int64 }
         moved: { type: integer, format: int64 }
-        stopped: { type: integer, format: int64, description: How many waited when somebody stopped it. }
-        refused: { type: integer, format: int64, description: How many stay on their version. }
+        stopped: { type: integer, format: int64, description: The number of cases still waiting when the migration was stopped. }
+        refused: { type: integer, format: int64, description: The number of cases that could not migrate and keep their version. }
         staying:
           type: array
-          description: Those of them that open for the caller.
+          description: The cases that could not migrate and that the caller can access.
           items:
             type: object
             required: [reference, why]
@@ -4931,9 +4939,9 @@ components:
       properties:
         partnership: { type: string }
         name: { type: string }
-        capacities: { type: array, items: { type: string }, description: "What they hold there, in words." }
-        agencies: { type: array, items: { type: string }, description: The agencies they work for. }
-        runs: { type: boolean, description: Whether they hold a post of the business unit. }
+        capacities: { type: array, items: { type: string }, description: "The caller's roles in the partnership, as text." }
+        agencies: { type: array, items: { type: string }, description: The agencies that the caller works for. }
+        runs: { type: boolean, description: Whether the caller has a business unit post. }
         framework: { type: integer, description: The version in force today. }
     FrameworkVersions:
       type: object
@@ -4949,24 +4957,24 @@ components:
       additionalProperties: false
       properties:
         version: { type: integer }
-        inForce: { type: boolean, description: Whether it is the one in force today. }
+        inForce: { type: boolean, description: Whether this version is in force today. }
         inForceFrom: { type: string, format: date }
         publishedAt: { type: string, format: date-time }
-        changes: { type: string, description: "What it says has changed, for the one in force." }
-        sha256: { type: string, description: "Of the text as published, in hex." }
+        changes: { type: string, description: "The change summary, for the version in force." }
+        sha256: { type: string, description: "The hex SHA-256 of the published text." }
     Framework:
       type: object
       required: [version, text]
       additionalProperties: false
       properties:
         version: { $ref: "#/components/schemas/FrameworkVersion" }
-        text: { type: string, description: "As published, in YAML." }
+        text: { type: string, description: "The published YAML." }
     Policy:
       type: object
       required: [partnership, version, glossaries, chapters]
       additionalProperties: false
       properties:
-        partnership: { type: string, description: Its name. }
+        partnership: { type: string, description: The partnership's name. }
         version: { type: integer }
         glossaries: { type: array, items: { $ref: "#/components/schemas/PolicyGlossary" } }
         chapters: { type: array, items: { $ref: "#/components/schemas/PolicyChapter" } }
@@ -4985,13 +4993,13 @@ components:
       properties:
         name: { type: string }
         means: { type: string }
-        reading: { type: string, description: "The reading taken where the document is unclear, for the partnership to confirm." }
+        reading: { type: string, description: "The interpretation used where the document is unclear, for the partnership to confirm." }
     PolicyChapter:
       type: object
       required: [id, title, clauses, chapters]
       additionalProperties: false
       properties:
-        id: { type: string, description: The same on the page of the policy. }
+        id: { type: string, description: The same id as on the policy web page. }
         title: { type: string }
         clauses: { type: array, items: { $ref: "#/components/schemas/PolicyClause" } }
         chapters: { type: array, items: { $ref: "#/components/schemas/PolicyChapter" } }
@@ -5001,17 +5009,17 @@ components:
       additionalProperties: false
       properties:
         rule: { $ref: "#/components/schemas/Rule" }
-        beside: { type: array, description: The rules that the same part of the framework carries with it., items: { $ref: "#/components/schemas/Rule" } }
+        beside: { type: array, description: Other rules implemented by the same part of the framework., items: { $ref: "#/components/schemas/Rule" } }
         statements: { type: array, items: { $ref: "#/components/schemas/PolicyStatement" } }
     PolicyStatement:
       type: object
       required: [topic, says, parts, silent]
       additionalProperties: false
       properties:
-        topic: { type: string, description: "What it is about, in a word or two." }
+        topic: { type: string, description: "The topic, in a word or two." }
         says: { type: string, description: "A sentence, or the beginning of one that the parts complete." }
         parts: { type: array, items: { $ref: "#/components/schemas/Saying" } }
-        silent: { type: boolean, description: Whether it says that the framework sets nothing. }
+        silent: { type: boolean, description: Whether the statement says that the framework leaves this unset. }
     Saying:
       type: object
       required: [says, parts]
@@ -5023,34 +5031,34 @@ components:
       type: object
       required: [sound, defects, warnings, examples]
       properties:
-        sound: { type: boolean, description: There is no defect and every example holds. }
+        sound: { type: boolean, description: Whether there are no validation errors and every example passes. }
         defects: { type: array, items: { $ref: "#/components/schemas/Defect" } }
         warnings:
           type: array
-          description: What should be looked at and stops nothing, found in a document without defects.
+          description: Non-blocking warnings, reported for a document with no validation errors.
           items: { $ref: "#/components/schemas/Defect" }
         examples: { type: array, items: { $ref: "#/components/schemas/ExampleResult" } }
     Defect:
       type: object
-      description: One thing wrong with the document.
+      description: A validation error in the document.
       required: [path, line, column, says, mend]
       properties:
-        path: { type: string, description: "The keys that lead to it, with points between them." }
+        path: { type: string, description: "The dot-separated key path." }
         line: { type: integer }
         column: { type: integer }
-        says: { type: string, description: What is wrong. }
-        mend: { type: string, description: What would mend it. }
+        says: { type: string, description: The error message. }
+        mend: { type: string, description: The suggested fix. }
     ExampleResult:
       type: object
-      description: What came of one example.
+      description: The result of one example.
       required: [id, name, line, rules, holds, differences]
       properties:
         id: { type: string }
         name: { type: string }
         line: { type: integer }
-        rules: { type: array, items: { type: string }, description: The rules it speaks for. }
+        rules: { type: array, items: { type: string }, description: The rules that the example covers. }
         holds: { type: boolean }
-        differences: { type: array, items: { type: string }, description: "What came out otherwise than expected, each a sentence." }
+        differences: { type: array, items: { type: string }, description: "A sentence for each difference from the expected result." }
     Drafts:
       type: object
       required: [drafts]
@@ -5064,31 +5072,31 @@ components:
       properties:
         draft: { type: string }
         title: { type: string }
-        basedOn: { type: integer, description: The published version that its changes are told against. }
+        basedOn: { type: integer, description: The published version that the draft's changes are compared with. }
         state: { type: string, enum: [open, aside, sent, published] }
-        revision: { type: integer, description: Its newest revision. }
-        left: { type: string, description: "In the list, of one that was set aside: why it may be left over, such as one that a program wrote at once." }
+        revision: { type: integer, description: The latest revision. }
+        left: { type: string, description: "For a set-aside draft in the list, why it may be a leftover, such as having been written in one go by an API client." }
     NewDraft:
       type: object
       additionalProperties: false
       properties:
-        version: { type: integer, minimum: 1, description: The version to begin with; without it the one in force. }
-        template: { type: string, description: "The template to begin with instead, as `/templates` names it." }
-        bundled: { type: integer, minimum: 1, description: "The bundled version to apply instead, as `/policy/update` offers it." }
+        version: { type: integer, minimum: 1, description: The version to start from. Defaults to the version in force. }
+        template: { type: string, description: "A template to start from instead, from `/templates`." }
+        bundled: { type: integer, minimum: 1, description: "A bundled version to apply instead, from `/policy/update`." }
     Draft:
       type: object
       required: [draft, newer, text, examples, defects, warnings, revisions, clashes]
       additionalProperties: false
       properties:
         draft: { $ref: "#/components/schemas/DraftLine" }
-        newer: { type: boolean, description: Whether a version was published since whose changes it lacks. }
-        withdrawn: { type: integer, description: "The version that it was made from, if that was withdrawn: its changes are in the draft until `update` takes them out." }
+        newer: { type: boolean, description: Whether a version has since been published whose changes the draft lacks. }
+        withdrawn: { type: integer, description: "The draft's base version, if it was withdrawn. Its changes stay in the draft until `update` removes them." }
         text: { type: string, description: The policy in YAML. }
-        examples: { type: string, description: The examples beside it in YAML; empty when there are none. }
+        examples: { type: string, description: The accompanying examples in YAML. Empty if there are none. }
         defects: { type: array, items: { $ref: "#/components/schemas/Defect" } }
         warnings: { type: array, items: { $ref: "#/components/schemas/Defect" } }
         revisions: { type: array, items: { $ref: "#/components/schemas/DraftSave" } }
-        clashes: { type: array, description: "Parts that somebody else had changed meanwhile, so that nothing was saved.", items: { $ref: "#/components/schemas/DraftClash" } }
+        clashes: { type: array, description: "Parts that conflict with another user's changes and prevented the save.", items: { $ref: "#/components/schemas/DraftClash" } }
     DraftSave:
       type: object
       required: [revision, by, at, kind, changes]
@@ -5098,7 +5106,7 @@ components:
         by: { type: string }
         at: { type: string, format: date-time }
         kind: { type: string, enum: [begun, changed, undone, updated, sent] }
-        undoes: { type: integer, description: The revision that it takes back. }
+        undoes: { type: integer, description: The revision that this one reverts. }
         changes: { type: array, items: { $ref: "#/components/schemas/ChangedSentence" } }
     ChangedSentence:
       type: object
@@ -5106,18 +5114,18 @@ components:
       additionalProperties: false
       properties:
         chapter: { type: string }
-        was: { type: string, description: The old sentence; empty where there was none. }
-        is: { type: string, description: The new one; empty where it is gone. }
+        was: { type: string, description: The old sentence. Empty if it was added. }
+        is: { type: string, description: The new sentence. Empty if it was removed. }
     DraftClash:
       type: object
       required: [path, newest, mine]
       additionalProperties: false
       properties:
-        path: { type: string, description: "The keys that lead to it, with points between them; empty for the whole text." }
-        newest: { type: string, description: What stands there now. }
-        mine: { type: string, description: What was sent. }
+        path: { type: string, description: "The dot-separated key path. Empty for the whole text." }
+        newest: { type: string, description: The current value. }
+        mine: { type: string, description: The submitted value. }
     DraftAct:
-      description: What may be done with a draft, told apart by `do`.
+      description: A draft operation, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/UndoChange"
         - $ref: "#/components/schemas/SetDraftAside"
@@ -5133,62 +5141,62 @@ components:
           update: "#/components/schemas/UpdateDraft"
           throw-away: "#/components/schemas/ThrowDraftAway"
     UndoChange:
-      description: Take back one change.
+      description: Reverts one change.
       type: object
       required: [do, revision]
       additionalProperties: false
       properties:
         do: { type: string, enum: [undo] }
-        revision: { type: integer, minimum: 1, description: Which change. }
-        upTo: { type: integer, minimum: 1, description: "The newest revision of the draft. With it, what was changed in the same parts since goes back too." }
+        revision: { type: integer, minimum: 1, description: The revision to revert. }
+        upTo: { type: integer, minimum: 1, description: "The draft's latest revision. If given, later changes to the same parts are also reverted." }
     SetDraftAside:
-      description: Write no further in it for now.
+      description: Sets the draft aside for later.
       type: object
       required: [do]
       additionalProperties: false
       properties:
         do: { type: string, enum: [set-aside] }
     ThrowDraftAway:
-      description: Remove a draft that was set aside, with all that was written in it. The answer is how it was.
+      description: Deletes a set-aside draft and all its revisions. Returns the draft as it was.
       type: object
       required: [do]
       additionalProperties: false
       properties:
         do: { type: string, enum: [throw-away] }
-        revision: { type: integer, minimum: 1, description: "The newest revision that was seen. With it, a draft that somebody has written in since is kept." }
+        revision: { type: integer, minimum: 1, description: "The latest revision that the caller has seen. If given, the draft is not deleted if it has since been edited." }
     TakeUpDraft:
-      description: Write again in a draft that was set aside.
+      description: Resumes a draft that was set aside.
       type: object
       required: [do]
       additionalProperties: false
       properties:
         do: { type: string, enum: [take-up] }
     UpdateDraft:
-      description: Take over what was published since the draft was begun.
+      description: Merges in the changes published since the draft was created.
       type: object
       required: [do]
       additionalProperties: false
       properties:
         do: { type: string, enum: [update] }
-        keeps: { type: string, enum: [ours, theirs], description: What holds where the draft and the newer version changed one part. }
+        keeps: { type: string, enum: [ours, theirs], description: Which value to keep where the draft and the newer version conflict. }
     DraftSent:
       type: object
       required: [revision, inForceFrom, summary]
       additionalProperties: false
       properties:
-        revision: { type: integer, minimum: 1, description: "The revision that is to be sent, which has to be the newest." }
-        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and no day on which another version begins." }
-        summary: { type: string, description: What has changed. }
+        revision: { type: integer, minimum: 1, description: "The revision to submit, which must be the latest." }
+        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and not the start date of another version." }
+        summary: { type: string, description: A summary of the changes. }
     ProposedText:
       type: object
       required: [text, inForceFrom, summary]
       additionalProperties: false
       properties:
         text: { type: string, description: "The whole policy in YAML, at most 1 MB." }
-        examples: { type: string, description: "The examples beside it in YAML; without them they stay as they are." }
-        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and no day on which another version begins." }
-        summary: { type: string, description: What has changed. }
-        undoes: { type: boolean, description: Whether it may undo what later versions changed. }
+        examples: { type: string, description: "The accompanying examples in YAML. If omitted, they are unchanged." }
+        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and not the start date of another version." }
+        summary: { type: string, description: A summary of the changes. }
+        undoes: { type: boolean, description: Whether the text may revert changes made by later versions. }
     PolicyVersion:
       type: object
       required: [version, stands, inForceFrom, writers, approves, noted, undoneBy, keptBy]
@@ -5197,32 +5205,32 @@ components:
         version: { type: integer }
         stands: { type: string, enum: [waits, returned, scheduled, in-force, replaced, withdrawn] }
         inForceFrom: { type: string, format: date }
-        sha256: { type: string, description: "Of its text, in hex: by this it is approved." }
+        sha256: { type: string, description: "The hex SHA-256 of the text, which an approval must quote." }
         writers: { type: array, items: { type: string } }
         approves: { type: boolean, description: Whether the caller may approve it. }
-        nobodyApproves: { type: string, description: "What to do where it waits and nobody is left who may approve it: everybody who may wrote in it. Absent where somebody is." }
+        nobodyApproves: { type: string, description: "Guidance for a pending version to which every possible approver has contributed. Absent if an approver is available." }
         noted:
           type: array
-          description: What stands out about whoever approved it, or about the caller who may, such as an account of the same name or address that wrote in it.
+          description: A warning about the approver, or the caller as a possible approver, such as a contributor's account with the same name or email address.
           items: { type: string }
         undoneBy:
           type: array
-          description: Scheduled versions that take effect later and would undo what it changes.
+          description: Scheduled later versions that would revert this version's changes.
           items: { $ref: "#/components/schemas/UndoneBy" }
         keptBy:
           type: array
-          description: "Versions ahead that were made from this one and have its changes too: they take effect also if this one is withdrawn."
+          description: "Future versions based on this one. They include its changes, which take effect even if this version is withdrawn."
           items: { $ref: "#/components/schemas/KeptChanges" }
         keeps:
-          description: What it has of the version that it was made from, where that was withdrawn.
+          description: Changes inherited from a base version that was withdrawn.
           allOf: [{ $ref: "#/components/schemas/KeptChanges" }]
     KeptChanges:
       type: object
       required: [version, inForceFrom, changes]
       additionalProperties: false
       properties:
-        version: { type: integer, description: The other one of the two. }
-        inForceFrom: { type: string, format: date, description: From which day these changes hold all the same. }
+        version: { type: integer, description: The related version. }
+        inForceFrom: { type: string, format: date, description: The date from which these changes still take effect. }
         changes: { type: array, items: { $ref: "#/components/schemas/ChangedSentence" } }
     UndoneBy:
       type: object
@@ -5233,22 +5241,22 @@ components:
         inForceFrom: { type: string, format: date }
         changes:
           type: array
-          description: Each sentence that would read otherwise again.
+          description: Each sentence that would be reverted.
           items: { $ref: "#/components/schemas/ChangedSentence" }
     ConfirmedReading:
       type: object
       required: [rule]
       additionalProperties: false
       properties:
-        rule: { type: string, description: The id of a rule of the version in force that says how it was read. }
+        rule: { type: string, description: The id of a rule in the version in force that states an interpretation. }
     ProposalAnswer:
       type: object
       required: [answer, sha256]
       additionalProperties: false
       properties:
         answer: { type: string, enum: [approve, return] }
-        sha256: { type: string, description: Of the text that was read. }
-        reason: { type: string, description: "For `return`: what is to be changed." }
+        sha256: { type: string, description: The SHA-256 of the text that the approver read. }
+        reason: { type: string, description: "For `return`: the changes required." }
     Withdrawal:
       type: object
       required: [reason]
@@ -5266,13 +5274,13 @@ components:
       required: [template, name, says, begun]
       additionalProperties: false
       properties:
-        template: { type: string, description: By which it is asked for. }
+        template: { type: string, description: The template id. }
         name: { type: string }
-        says: { type: string, description: For whom it is. }
-        begun: { type: boolean, description: Whether the partnership's policy began with it. }
+        says: { type: string, description: Who the template is for. }
+        begun: { type: boolean, description: Whether the partnership's policy started from this template. }
     PolicyUpdate:
       type: object
-      description: Without `offer` when the policy is up to date or has no bundled framework.
+      description: "`offer` is absent if the policy is up to date or has no bundled framework."
       additionalProperties: false
       properties:
         offer: { $ref: "#/components/schemas/PolicyUpdateOffer" }
@@ -5292,7 +5300,7 @@ components:
       required: [path, own, bundled]
       additionalProperties: false
       properties:
-        path: { type: string, description: "The keys that lead to it, separated by dots; empty for the whole text." }
+        path: { type: string, description: "The dot-separated key path. Empty for the whole text." }
         own: { type: string, description: Empty where the partnership removed the part. }
         bundled: { type: string, description: Empty where the bundled version removes the part. }
     TemplateCompared:
@@ -5311,7 +5319,7 @@ components:
         version: { type: integer }
         with: { type: integer }
         changes: { type: array, items: { $ref: "#/components/schemas/ChangedSentence" } }
-        examples: { type: array, items: { type: string }, description: "What was done to the examples, in a sentence each." }
+        examples: { type: array, items: { type: string }, description: "A sentence for each change to the examples." }
     Work:
       type: object
       required: [counts, due, page, pages, total, meetings, requests, toConfirm]
@@ -5322,19 +5330,19 @@ components:
         page: { type: integer }
         pages: { type: integer }
         total: { type: integer, format: int64 }
-        more: { type: boolean, description: "Only with `capped`: whether there is more than `total`." }
+        more: { type: boolean, description: "Only with `capped`: whether there are more rows than `total`." }
         meetings: { type: array, items: { $ref: "#/components/schemas/MeetingRow" } }
-        requests: { type: array, description: Requests to open a case that wait for the business unit; empty for others., items: { $ref: "#/components/schemas/WaitingRequest" } }
-        toConfirm: { type: array, description: "Meetings of which the caller has not said whether their record is right: send `answer-record`.", items: { $ref: "#/components/schemas/MeetingToConfirm" } }
+        requests: { type: array, description: Case access requests that await the business unit. Empty for other users., items: { $ref: "#/components/schemas/WaitingRequest" } }
+        toConfirm: { type: array, description: "Meetings whose record the caller has yet to confirm or dispute with `answer-record`.", items: { $ref: "#/components/schemas/MeetingToConfirm" } }
     MeetingToConfirm:
       type: object
       required: [reference, place, recorded, waits]
       additionalProperties: false
       properties:
         reference: { type: string }
-        place: { type: integer, format: int64, description: The entry that rests on the meeting. }
+        place: { type: integer, format: int64, description: The sequence number of the entry that is based on the meeting. }
         recorded: { type: string, format: date-time }
-        waits: { type: boolean, description: Whether it counts only once it is confirmed. }
+        waits: { type: boolean, description: Whether the entry takes effect only after confirmation. }
     WaitingRequest:
       type: object
       required: [reference, name, asked]
@@ -5362,7 +5370,7 @@ components:
       additionalProperties: false
       properties:
         reference: { type: string }
-        open: { type: boolean, description: Whether the case still opens for whoever said it. }
+        open: { type: boolean, description: Whether the caller still has access to the case. }
     Access:
       type: object
       required: [reference, title, readers, requests, excluded, answers, declares, agencies]
@@ -5373,13 +5381,12 @@ components:
         readers: { type: array, items: { $ref: "#/components/schemas/AccessReader" } }
         requests: { type: array, items: { $ref: "#/components/schemas/AccessWaiting" } }
         excluded: { type: array, items: { $ref: "#/components/schemas/AccessExcluded" } }
-        answers: { type: boolean, description: Whether whoever looks answers requests. }
-        declares: { type: boolean, description: Whether they may declare a conflict of interest about others. }
+        answers: { type: boolean, description: Whether the caller handles access requests. }
+        declares: { type: boolean, description: Whether the caller may declare conflicts of interest for others. }
         agencies:
           type: array
           description: |
-            Who answers for each agency that the case has to do with. The contact of an agency is shown
-            their own and nobody else.
+            The representatives of each agency involved in the case. An agency contact sees only their own agency.
           items: { $ref: "#/components/schemas/AccessAgency" }
     AccessAgency:
       type: object
@@ -5388,8 +5395,8 @@ components:
       properties:
         agency: { type: string }
         name: { type: string }
-        people: { type: array, description: "Those who were named, its contact first.", items: { $ref: "#/components/schemas/AccessNamed" } }
-        standIns: { type: array, description: Who answers for it as long as it has no contact., items: { $ref: "#/components/schemas/AccessNamed" } }
+        people: { type: array, description: "The named representatives, with the contact first.", items: { $ref: "#/components/schemas/AccessNamed" } }
+        standIns: { type: array, description: The people who act for the agency while it has no contact., items: { $ref: "#/components/schemas/AccessNamed" } }
     AccessNamed:
       type: object
       required: [person, name, capacity, contact]
@@ -5399,9 +5406,9 @@ components:
         name: { type: string }
         capacity: { type: string }
         contact: { type: boolean }
-        telephone: { type: string, description: For the business unit. }
+        telephone: { type: string, description: Business unit only. }
         coveredBy: { type: string, description: Who covers for them today. }
-        coveredUntil: { type: string, format: date, description: The last day on which they do. }
+        coveredUntil: { type: string, format: date, description: The last day of the cover. }
     AccessReader:
       type: object
       required: [person, name, capacity, grounds]
@@ -5410,8 +5417,8 @@ components:
         person: { type: string }
         name: { type: string }
         capacity: { type: string }
-        grounds: { type: array, description: In words., items: { type: string } }
-        until: { type: string, format: date, description: The last day on request. }
+        grounds: { type: array, description: "The reasons for access, as text.", items: { type: string } }
+        until: { type: string, format: date, description: The last day of access granted on request. }
     AccessWaiting:
       type: object
       required: [person, name, capacity, asked]
@@ -5440,7 +5447,7 @@ components:
         dueThisWeek: { type: integer, format: int64 }
     WorkRow:
       type: object
-      description: "Something due in a case, or outside any: then the reference is empty."
+      description: "A task that is due. The reference is empty if it belongs to no case."
       required: [reference, title, stepName, rule, owesName, dueBefore, overdue, mine]
       additionalProperties: false
       properties:
@@ -5449,12 +5456,12 @@ components:
         stepName: { type: string }
         rule: { type: string }
         owesName: { type: string }
-        dueBefore: { type: string, format: date-time, description: The first instant that is too late. }
+        dueBefore: { type: string, format: date-time, description: The instant at which it becomes overdue. }
         overdue: { type: boolean }
         mine: { type: boolean }
-        body: { type: string, description: "The body with which it comes round, for what belongs to no case; empty where it stands with none." }
-        duty: { type: string, description: The duty outside any one review. Absent for a meeting. }
-        nobody: { type: string, description: "That there is nobody to do it, where that is so." }
+        body: { type: string, description: "For a recurring task outside any case, the body that it belongs to. Empty if there is none." }
+        duty: { type: string, description: The standing duty. Absent for a meeting. }
+        nobody: { type: string, description: "A message saying that no one is available to do the task, if so." }
     MeetingRow:
       type: object
       required: [body, bodyName, meeting, startsAt, items]
@@ -5474,14 +5481,14 @@ components:
         page: { type: integer }
         pages: { type: integer }
         total: { type: integer, format: int64 }
-        mark: { type: string, description: "Given back as `since` it gets what changed after this answer." }
-        more: { type: boolean, description: "With `since`: whether there is more to be read at once." }
+        mark: { type: string, description: "The change feed cursor. Send it as `since` to get the changes after this response." }
+        more: { type: boolean, description: "With `since`: whether more changes are available now." }
     ToFind:
       type: object
       required: [text]
       additionalProperties: false
       properties:
-        text: { type: string, description: "A reference as people write it, a name, or words of what was written, with accents or not." }
+        text: { type: string, description: "A case reference in any common form, a name, or words to search for. Accents are ignored." }
         page: { type: integer, minimum: 1, default: 1 }
     ToRefer:
       type: object
@@ -5496,7 +5503,7 @@ components:
         cases: { type: array, items: { $ref: "#/components/schemas/FoundCase" } }
         meetings: { type: array, description: Meetings whose general notes or file names match., items: { $ref: "#/components/schemas/FoundMeeting" } }
         paging: { $ref: "#/components/schemas/SearchPaging" }
-        notSearched: { type: array, description: "What the search leaves out, in words. Empty for a look-up by reference.", items: { type: string } }
+        notSearched: { type: array, description: "A description of what the search excludes. Empty for a look-up by reference.", items: { type: string } }
     FoundMeeting:
       type: object
       required: [body, meeting, title, inMinutes]
@@ -5524,9 +5531,9 @@ components:
       properties:
         reference: { type: string }
         received: { $ref: "#/components/schemas/When" }
-        initials: { type: string, description: Of whom the case is about. }
-        place: { type: integer, format: int64, description: The entry in which the words stand; absent where it was found by reference or name. }
-        entry: { type: string, description: What that entry says. }
+        initials: { type: string, description: The initials of the case's subject. }
+        place: { type: integer, format: int64, description: The sequence number of the matching entry. Absent for a match on reference or name. }
+        entry: { type: string, description: A description of that entry. }
         foundIn: { type: string, enum: [name, entry, minutes, note], description: Where the text was found. }
     PersonSearch:
       type: object
@@ -5545,9 +5552,9 @@ components:
         page: { type: integer }
         pages: { type: integer }
         total: { type: integer, format: int64 }
-        notSearched: { type: array, description: "What the search leaves out, in words.", items: { type: string } }
-        noteAuthors: { type: array, description: "The other people who keep private notes, whatever those say.", items: { type: string } }
-        agenciesWithDrafts: { type: array, description: "The agencies that have draft returns, whatever those say.", items: { type: string } }
+        notSearched: { type: array, description: "A description of what the search excludes.", items: { type: string } }
+        noteAuthors: { type: array, description: "Other users who have private notes, whatever their content.", items: { type: string } }
+        agenciesWithDrafts: { type: array, description: "The agencies that have draft returns, whatever their content.", items: { type: string } }
     PersonSearchResult:
       type: object
       required: [id, title, aboutPerson, matches, excerpts]
@@ -5557,7 +5564,7 @@ components:
         title: { type: string }
         about: { type: string, description: The name and date of birth of its subject. }
         aboutPerson: { type: boolean, description: Whether its subject seems to be the person searched for. }
-        matches: { type: integer, description: How many passages match. 0 if only the name of its subject is similar. }
+        matches: { type: integer, description: The number of matching passages. 0 if only the name of its subject is similar. }
         excerpts: { type: array, description: The first 10 of those passages., items: { $ref: "#/components/schemas/SearchExcerpt" } }
     SearchExcerpt:
       type: object
@@ -5600,7 +5607,7 @@ components:
         files: { type: array, items: { $ref: "#/components/schemas/BundleFile" } }
         names: { type: array, description: "Names to consider redacting, from the name fields of the chosen records.", items: { type: string } }
         professionals: { type: array, description: "The partnership's people who are named in the chosen text.", items: { type: string } }
-        omissions: { type: array, description: "What belongs to the chosen records but must be checked by hand.", items: { type: string } }
+        omissions: { type: array, description: "Material that belongs to the chosen records but must be checked manually.", items: { type: string } }
     BundleFile:
       type: object
       required: [id, name, size, belongsTo, available]
@@ -5608,9 +5615,9 @@ components:
       properties:
         id: { type: string }
         name: { type: string }
-        size: { type: string, description: In words. }
+        size: { type: string, description: "The size, as text." }
         belongsTo: { type: string, description: The title of its record. }
-        available: { type: boolean, description: False while it has not passed the virus check. }
+        available: { type: boolean, description: False until the file has passed the virus scan. }
     CaseRow:
       type: object
       required: [reference, title, reviewType, status, received]
@@ -5624,16 +5631,16 @@ components:
         nextDue: { type: string, format: date-time }
     Terms:
       type: object
-      description: On what terms an entry is made.
+      description: Options common to journal entries.
       properties:
         basis: { $ref: "#/components/schemas/Basis" }
         happened: { $ref: "#/components/schemas/GivenWhen" }
-        why: { type: string, maxLength: 20000, description: The reason for going against a rule that asks for one. }
+        why: { type: string, maxLength: 20000, description: The reason for overriding a rule that requires one. }
     Basis:
       type: string
       description: |
-        `act`: done through the service now, refused when a rule refuses it. `report`: happened
-        elsewhere; recorded, and marked where it broke a rule.
+        `act`: done through the service now, and refused if it breaks a blocking rule. `report`: happened elsewhere;
+        recorded, and flagged if it broke a rule.
       enum: [act, report]
       default: act
     Referral:
@@ -5641,8 +5648,8 @@ components:
       required: [type, agency]
       additionalProperties: false
       properties:
-        type: { type: string, maxLength: 200, description: The id of a type of review of the framework. }
-        agency: { type: string, maxLength: 200, description: The id of the agency that refers. }
+        type: { type: string, maxLength: 200, description: The id of a review type in the framework. }
+        agency: { type: string, maxLength: 200, description: The id of the referring agency. }
         facts: { $ref: "#/components/schemas/AnswerMap" }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         basis: { $ref: "#/components/schemas/Basis" }
@@ -5663,7 +5670,7 @@ components:
       enum: [in-room, remote]
 
     CaseEntry:
-      description: One form for each thing that may be recorded on a case, told apart by `do`.
+      description: A case operation, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/OpenReview"
         - $ref: "#/components/schemas/RecordFacts"
@@ -5719,7 +5726,7 @@ components:
           correct: "#/components/schemas/Correct"
           erase: "#/components/schemas/Erase"
     OpenReview:
-      description: Open another review in the case, with what has become known of it besides.
+      description: Opens another review in the case, with any additional facts.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5731,7 +5738,7 @@ components:
             facts: { $ref: "#/components/schemas/AnswerMap" }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     RecordFacts:
-      description: Facts became known, or are said to be not known.
+      description: Records facts, or that they are not known.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5740,7 +5747,7 @@ components:
             do: { type: string, enum: [record-facts] }
             facts: { $ref: "#/components/schemas/AnswerMap" }
     NameAgencies:
-      description: Name the agencies that are asked for what they hold.
+      description: Names the agencies that are asked for information.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5751,8 +5758,8 @@ components:
             agencies: { type: array, minItems: 1, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
     AskAgencies:
       description: |
-        Ask agencies for what they owe in a step. Each that is new is named in the review, and its contact is told by mail. A day of
-        its own needs `why`.
+        Requests agency returns for a step. Each new agency is added to the review and its contact is emailed. A
+        different deadline requires `why`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5764,12 +5771,12 @@ components:
             agencies: { type: array, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
             contacts:
               type: array
-              description: Who is to be the contact of which in this case.
+              description: The contact for each agency in this case.
               items: { $ref: "#/components/schemas/AgencyContact" }
-            words: { type: string, maxLength: 20000, description: "What is added to the policy's questions. It is in no mail." }
+            words: { type: string, maxLength: 20000, description: "Text added to the policy's questions. It is never emailed." }
             days:
               type: array
-              description: The last day of those that have one of their own.
+              description: The due dates of agencies with a different deadline.
               items: { $ref: "#/components/schemas/AgencyDay" }
     AgencyContact:
       type: object
@@ -5784,7 +5791,7 @@ components:
         agency: { type: string, maxLength: 200 }
         until: { $ref: "#/components/schemas/GivenDay" }
     AgreeActions:
-      description: Record what a review recommends, and what is to be done about it. Either may be left out.
+      description: Records a review's recommendation and its actions. Either can be omitted.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5792,20 +5799,20 @@ components:
           properties:
             do: { type: string, enum: [agree-actions] }
             review: { type: string, maxLength: 200 }
-            step: { type: string, maxLength: 200, description: "What they came from, if the framework has it." }
-            recommendation: { type: string, maxLength: 200, description: One that is there already. }
-            recommends: { type: string, maxLength: 20000, description: "A new recommendation, in words." }
+            step: { type: string, maxLength: 200, description: "The step that they came from, if the framework has one." }
+            recommendation: { type: string, maxLength: 200, description: An existing recommendation. }
+            recommends: { type: string, maxLength: 20000, description: "The text of a new recommendation." }
             actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
     NewAction:
       type: object
       required: [what, agency, by]
       properties:
-        what: { type: string, maxLength: 20000, description: What is to be done. Its owner reads it without the case. }
+        what: { type: string, maxLength: 20000, description: What must be done. The owner sees this without the rest of the case. }
         agency: { type: string, maxLength: 200 }
-        person: { type: string, minLength: 1, maxLength: 80, description: "Who of the agency does it. Left out: the agency says who." }
+        person: { type: string, minLength: 1, maxLength: 80, description: "The responsible person at the agency. If absent, the agency decides." }
         by: { $ref: "#/components/schemas/GivenDay" }
     ChangeAction:
-      description: Give an action another owner or another last day.
+      description: Changes an action's owner or due date.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5818,7 +5825,7 @@ components:
             by: { $ref: "#/components/schemas/GivenDay" }
             reason: { type: string, maxLength: 20000 }
     AnswerAction:
-      description: Accept what was reported of an action, or open it again and say what is still to be done.
+      description: Signs off an action's progress report, or reopens the action and states what remains to be done.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5829,7 +5836,7 @@ components:
             accepts: { type: boolean, default: false }
             text: { type: string, maxLength: 20000 }
     RemindActions:
-      description: Remind whoever owes these actions. They get a mail, and the record says so.
+      description: Emails a reminder to the owners of these actions and records it in the journal.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5848,10 +5855,10 @@ components:
       required: [note, text, written, done]
       additionalProperties: false
       properties:
-        note: { type: string, description: Its id. }
+        note: { type: string, description: The note's id. }
         text: { type: string }
         written: { type: string, format: date-time }
-        by: { type: string, format: date, description: "By when it is to be done, where it is a task." }
+        by: { type: string, format: date, description: "The due date, if the note is a task." }
         done: { type: boolean }
     OwnTasks:
       type: object
@@ -5865,28 +5872,28 @@ components:
       additionalProperties: false
       properties:
         reference: { type: string, description: The case. }
-        note: { type: string, description: Its id there. }
+        note: { type: string, description: The note's id within the case. }
         text: { type: string }
         by: { type: string, format: date }
     OwnNoteEntry:
       type: object
       additionalProperties: false
       properties:
-        note: { type: string, maxLength: 40, description: "The id of the note that it replaces, or one of your own making. Left out, it is a new one." }
-        text: { type: string, maxLength: 10000, description: "A note that is replaced by nothing is taken away." }
+        note: { type: string, maxLength: 40, description: "The id of the note to replace, or a client-generated id. Omit to create a new note." }
+        text: { type: string, maxLength: 10000, description: "Empty text deletes the note." }
         by: { $ref: "#/components/schemas/GivenDay" }
         done: { type: boolean, default: false }
     ActionReport:
-      description: How far an action has come.
+      description: Reports progress on an action.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [progress, text]
           properties:
             progress: { type: string, enum: [under-way, done, cannot] }
-            text: { type: string, maxLength: 20000, description: "What was done, and what has changed by it." }
+            text: { type: string, maxLength: 20000, description: "What was done and what has changed as a result." }
     RemindAgencies:
-      description: Remind agencies that have not answered. Their contacts get a mail, and the record says so.
+      description: Emails a reminder to the contacts of agencies with outstanding returns and records it in the journal.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5897,7 +5904,7 @@ components:
             step: { type: string, maxLength: 200 }
             agencies: { type: array, minItems: 1, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
     ReturnEntry:
-      description: What an agency does with its return, told apart by `do`.
+      description: An operation on an agency's return, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/SaveReturn"
         - $ref: "#/components/schemas/SendReturn"
@@ -5913,7 +5920,7 @@ components:
           hand-back-return: "#/components/schemas/HandBackReturn"
           take-back-return: "#/components/schemas/TakeBackReturn"
     SaveReturn:
-      description: Save some of the answers. Nobody outside the agency sees them. A text without a letter takes an answer out.
+      description: Saves draft answers, which only the agency can see. Blank text removes an answer.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5921,41 +5928,42 @@ components:
           properties:
             do: { type: string, enum: [save-return] }
             answers: { $ref: "#/components/schemas/AnswerMap" }
-            seen: { type: object, additionalProperties: { type: integer }, description: "`seen` of each saved answer, by its id, as it was read. Where a colleague has written since, nothing is recorded, and the answer is 412." }
+            seen: { type: object, additionalProperties: { type: integer }, description: "The `seen` value last read for each saved answer, keyed by id. If a colleague has since changed one, nothing is recorded and the response is 412." }
     SendReturn:
-      description: Send it. `answers` are all that is sent; what is saved goes from there.
+      description: Sends the return. Only `answers` is submitted, and the saved draft is cleared.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do]
           properties:
             do: { type: string, enum: [send-return] }
-            answer: { type: string, maxLength: 200, description: "How, where the framework lists the answers." }
+            answer: { type: string, maxLength: 200, description: "The chosen response, if the framework lists responses." }
             answers: { $ref: "#/components/schemas/AnswerMap" }
-            seen: { type: object, additionalProperties: { type: integer }, description: "`seen` of each saved answer, by its id, as it was read. Where a colleague has written since, nothing is recorded, and the answer is 412." }
+            seen: { type: object, additionalProperties: { type: integer }, description: "The `seen` value last read for each saved answer, keyed by id. If a colleague has since changed one, nothing is recorded and the response is 412." }
     AskForWord:
       description: |
-        Ask a manager of the agency to agree, where the policy wants one to. They send it with `send-return`, or hand it back.
+        Asks a manager of the agency for approval, if the policy requires it. The manager sends the return with
+        `send-return`, or hands it back.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, manager]
           properties:
             do: { type: string, enum: [ask-for-word] }
-            manager: { type: string, maxLength: 80, description: "One of the `colleagues` of the return, by `person`." }
-            answer: { type: string, maxLength: 200, description: "How the agency is to answer, where the framework lists the answers." }
-            seen: { type: object, additionalProperties: { type: integer }, description: "As for sending." }
+            manager: { type: string, maxLength: 80, description: "The `person` id of one of the return's `colleagues`." }
+            answer: { type: string, maxLength: 200, description: "The agency's proposed response, if the framework lists responses." }
+            seen: { type: object, additionalProperties: { type: integer }, description: "As for sending the return." }
     HandBackReturn:
-      description: Hand it back to whoever wrote it. For the manager who was asked to agree.
+      description: Hands the return back to its author. For the manager who was asked to approve it.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, reason]
           properties:
             do: { type: string, enum: [hand-back-return] }
-            reason: { type: string, maxLength: 20000, description: What is to be changed. }
+            reason: { type: string, maxLength: 20000, description: The changes required. }
     TakeBackReturn:
-      description: Take it back, until those who decide have read it. That it was sent stays in the record.
+      description: Withdraws a sent return, provided that the decision makers have not read it. The journal still shows that it was sent.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -5963,45 +5971,45 @@ components:
           properties:
             do: { type: string, enum: [take-back-return] }
     DoStep:
-      description: A duty was done.
+      description: Records a duty as done.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, step]
           properties:
             do: { type: string, enum: [do-step] }
-            review: { type: string, maxLength: 200, description: Left out for a duty of the case itself. }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
-            agency: { type: string, maxLength: 200, description: "Whose duty, where each involved agency owes one." }
-            answer: { type: string, maxLength: 200, description: "How, where the framework lists the answers." }
+            agency: { type: string, maxLength: 200, description: "The agency, if each involved agency owes the duty." }
+            answer: { type: string, maxLength: 200, description: "The chosen response, if the framework lists responses." }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     SendNotice:
       description: |
-        Send a notice that the framework asks for by mail, to everybody it goes to. The step is recorded as done once the mail has gone
-        to all of them.
+        Emails a notice that the framework requires to all its recipients. The step is recorded as done once all the
+        emails have been sent.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, step]
           properties:
             do: { type: string, enum: [send-notice] }
-            review: { type: string, maxLength: 200, description: Left out for a duty of the case itself. }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
     PlanDay:
       description: |
-        Set the day that a step is planned for, or another one. What is counted back from that plan is due by it. A day that a rule
-        keeps free, or that comes too soon, is refused; one that comes too late needs a reason.
+        Sets or changes a step's planned date, and any deadlines counted back from it. A date that a rule blocks, or
+        that is too early, is refused. A late date requires a reason.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, step, "on"]
           properties:
             do: { type: string, enum: [plan-day] }
-            review: { type: string, maxLength: 200, description: Left out for a duty of the case itself. }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
             "on": { $ref: "#/components/schemas/GivenWhen" }
     Decide:
-      description: Decide as a post holder. A body decides at its meeting. Needs `If-Match`.
+      description: Records a post holder's decision. A body decides at its meeting instead. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6014,8 +6022,8 @@ components:
             answers: { $ref: "#/components/schemas/AnswerMap" }
     Endorse:
       description: |
-        Answer a decision that another made. Where a body answers, one member does not do so for it: each
-        sends `agree`, or it is decided at a meeting. Needs `If-Match`.
+        Responds to another party's decision. One member cannot respond for a body: each member sends `agree`, or the
+        body decides at a meeting. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6028,21 +6036,21 @@ components:
             answers: { $ref: "#/components/schemas/AnswerMap" }
     Extend:
       description: |
-        Extend the limit that rests on a rule, to the end of a day. Where a body gives more time, each
-        member sends `agree`.
+        Extends a rule's time limit to the end of a given day. If a body grants the extension, each member sends
+        `agree`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, step, rule, until, reason]
           properties:
             do: { type: string, enum: [extend] }
-            review: { type: string, maxLength: 200, description: Left out for a duty of the case itself. }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
             rule: { type: string, maxLength: 200 }
             until: { $ref: "#/components/schemas/GivenDay" }
             reason: { type: string, maxLength: 20000 }
     RaiseDisagreement:
-      description: Those who are to decide do not agree, so the question goes up.
+      description: Records that the decision makers disagree, and escalates the question.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6054,9 +6062,8 @@ components:
             reason: { type: string, maxLength: 20000 }
     EscalateDisagreement:
       description: |
-        Let a disagreement go up to the next rung of its ladder, whose number the offer gives as its
-        option. A body that has it lets it go up at its meeting: send `disagree-on-item` there. Needs
-        `If-Match`.
+        Escalates a disagreement to the next level, whose number is the option in the offer. A body escalates at its
+        meeting instead, with `disagree-on-item`. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6065,10 +6072,10 @@ components:
             do: { type: string, enum: [escalate-disagreement] }
             review: { type: string, maxLength: 200 }
             step: { type: string, maxLength: 200 }
-            rung: { type: integer, minimum: 1, description: "The rung it goes to, counted from 1." }
+            rung: { type: integer, minimum: 1, description: "The target escalation level, starting at 1." }
             reason: { type: string, maxLength: 20000 }
     NoteScrutiny:
-      description: What a scrutineer says of a case. It binds nobody; a challenge asks to be answered.
+      description: Records a scrutineer's comment on a case. It is not binding, but a challenge asks for a response.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6078,20 +6085,19 @@ components:
             note: { type: string, enum: [observation, challenge, finding] }
             text: { type: string, maxLength: 20000 }
     AnswerChallenge:
-      description: Answer a scrutineer's challenge. For the business unit.
+      description: Responds to a scrutineer's challenge. Business unit only.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, place, text]
           properties:
             do: { type: string, enum: [answer-challenge] }
-            place: { type: integer, format: int64, minimum: 1, description: The entry of the challenge. }
+            place: { type: integer, format: int64, minimum: 1, description: The sequence number of the challenge's entry. }
             text: { type: string, maxLength: 20000 }
     SettleDisagreement:
       description: |
-        Settle a disagreement with one of the options, as the holder of the post it has come to. Where
-        it has come to a body it is settled at a meeting of that body: put it on the agenda and send
-        `decide-item`. Needs `If-Match`.
+        Settles a disagreement with one of the options, as the holder of the post that it was escalated to. A body
+        settles it at a meeting instead: add it to the agenda and send `decide-item`. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6104,52 +6110,50 @@ components:
             answers: { $ref: "#/components/schemas/AnswerMap" }
     Agree:
       description: |
-        A member of a body agrees, for their own part, to what the body is to say: an answer to a
-        decision, more time, or how a disagreement is settled. Once as many have as the body's rule
-        asks, the body has said it. Needs `If-Match`.
+        Records one member's agreement to a body's endorsement, extension or settlement of a disagreement. It takes
+        effect once as many members have agreed as the body's rule requires. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, step, act, to]
           properties:
             do: { type: string, enum: [agree] }
-            review: { type: string, maxLength: 200, description: Absent for a duty of the case itself. }
+            review: { type: string, maxLength: 200, description: Absent for a case duty. }
             step: { type: string, maxLength: 200 }
             act: { type: string, enum: [endorse, extend, settle] }
-            to: { type: string, maxLength: 200, description: "The outcome, the option, or the rule of the limit that is to be longer." }
+            to: { type: string, maxLength: 200, description: "The outcome, the option, or the rule of the limit to extend." }
             until: { $ref: "#/components/schemas/GivenDay" }
-            reason: { type: string, maxLength: 20000, description: Why more time is given. }
+            reason: { type: string, maxLength: 20000, description: The reason for the extension. }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     AnswerRecord:
       description: |
-        Say whether what an entry records of a meeting is right. For everybody who is recorded as
-        present there. Of the chair of that meeting, or of the business unit, `right` confirms what a
-        member recorded, which counts from then on.
+        Confirms or disputes an entry's record of a meeting. For anyone recorded as present. From the meeting's chair
+        or the business unit, `right` confirms a member's entry, which then takes effect.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, place, answer]
           properties:
             do: { type: string, enum: [answer-record] }
-            place: { type: integer, format: int64, minimum: 1, description: The entry that rests on the meeting. }
+            place: { type: integer, format: int64, minimum: 1, description: The sequence number of the entry that is based on the meeting. }
             answer: { type: string, enum: [right, confirmed, not-there, voted-otherwise] }
             text: { type: string, maxLength: 20000 }
     SetAside:
       description: |
-        The case was opened by mistake, or twice. It stays in the record, is owed nothing more and
-        counts in no figures. For the business unit. Needs `If-Match`.
+        Marks the case as opened by mistake or as a duplicate. It stays in the audit trail, has no further tasks and
+        is excluded from statistics. Business unit only. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, reason]
           properties:
             do: { type: string, enum: [set-aside] }
-            instead: { type: string, maxLength: 200, description: "The reference of the case that it was opened beside, when there are two of one." }
+            instead: { type: string, maxLength: 200, description: "For a duplicate, the reference of the other case." }
             reason: { type: string, maxLength: 20000 }
     Correct:
       description: |
-        Correct an earlier entry. `field` is a fact or question, `happened` with the right date or
-        time as `value`, or `withdrawn` without a value. Needs `If-Match`.
+        Corrects an earlier entry. `field` is a fact or question, `happened` with the correct date or time as `value`,
+        or `withdrawn` with no value. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6161,11 +6165,11 @@ components:
             value: {}
     Erase:
       description: |
-        Erase personal values for good, each by the entry that holds it and its field. For the business
-        unit, with the reason. The entries stay, with a mark in place of each value, and their hashes
-        hold. Replies kept for idempotency keys of the same case, body or people are removed, and
-        drafts and private notes that quote a value are redacted: preview that at `erasure`. Needs
-        `If-Match` where the address takes one. A person whose name is erased is shown as “Name erased”.
+        Permanently erases personal values, each identified by entry and field. Business unit only, with a reason. The
+        entries remain, with a marker in place of each value, and their hashes stay valid. Responses stored for
+        idempotency keys of the same case, body or people list are deleted, and drafts and private notes that quote a
+        value are redacted: preview this at `erasure`. Requires `If-Match` if the endpoint accepts it. A person whose
+        name is erased is shown as “Name erased”.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6185,7 +6189,7 @@ components:
             confirm: { type: string, enum: [cannot be undone] }
 
     MeetingEntry:
-      description: One form for each thing that may be recorded on a meeting, told apart by `do`.
+      description: A meeting operation, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/ListItem"
         - $ref: "#/components/schemas/MoveMeeting"
@@ -6221,7 +6225,7 @@ components:
           correct-attendance: "#/components/schemas/CorrectAttendance"
           erase: "#/components/schemas/Erase"
     AccessEntry:
-      description: What may be said about who opens a case, told apart by `do`.
+      description: A case access operation, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/AgreeAccess"
         - $ref: "#/components/schemas/GiveAccess"
@@ -6246,8 +6250,8 @@ components:
           declare: "#/components/schemas/Declare"
     AgreeAccess:
       description: |
-        Where the policy lets a body answer requests, a member agrees to an answer for their own part.
-        It is given once as many have agreed as the rule of the body asks.
+        Records one member's agreement to a response, if the policy lets a body decide access requests. It takes
+        effect once as many members have agreed as the body's rule requires.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6261,7 +6265,7 @@ components:
             until: { $ref: "#/components/schemas/GivenDay" }
             reason: { type: string, maxLength: 20000 }
     GiveAccess:
-      description: Open the case to somebody who asked, up to and with a day.
+      description: Grants an access request, up to and including a given date.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6271,7 +6275,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             until: { $ref: "#/components/schemas/GivenDay" }
     RefuseAccess:
-      description: Refuse a request.
+      description: Refuses an access request.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6281,7 +6285,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             reason: { type: string, maxLength: 20000 }
     EndAccess:
-      description: Take back what was given.
+      description: Revokes granted access.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6292,8 +6296,8 @@ components:
             reason: { type: string, maxLength: 20000 }
     TakePart:
       description: |
-        Somebody answers for an agency in this case, which opens for them. The agency's contact is set
-        by the business unit, and names the others.
+        Adds an agency's representative to the case and gives them access. The business unit sets the agency's
+        contact, who names the others.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6304,7 +6308,7 @@ components:
             agency: { type: string, maxLength: 200 }
             contact: { type: boolean, default: false }
     EndPart:
-      description: Somebody answers for an agency in this case no longer.
+      description: Removes an agency's representative from the case.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6314,7 +6318,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             agency: { type: string, maxLength: 200 }
     DeclareConflict:
-      description: Somebody has a conflict of interest in the case; themself, or about others the business unit or a chair.
+      description: Declares a conflict of interest in the case. Users declare their own; the business unit or a chair can declare one for others.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6324,7 +6328,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             reason: { type: string, maxLength: 20000 }
     EndConflict:
-      description: A conflict of interest has ended. Nobody says so of themself.
+      description: Ends a conflict of interest. Users cannot end their own.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6334,7 +6338,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             reason: { type: string, maxLength: 20000 }
     Declare:
-      description: Declare what is asked before papers are shown, by the ids in `toDeclare`.
+      description: Makes the declarations required to see papers, using the ids in `toDeclare`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6344,7 +6348,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             declarations: { type: array, maxItems: 100, items: { type: string, maxLength: 200 } }
     DutyEntry:
-      description: "What may be recorded about a duty outside any one review, told apart by `do`."
+      description: "An operation on a standing duty, selected by `do`."
       oneOf:
         - $ref: "#/components/schemas/DoDuty"
         - $ref: "#/components/schemas/TakeBackDuty"
@@ -6356,16 +6360,16 @@ components:
           take-back-duty: "#/components/schemas/TakeBackDuty"
           erase: "#/components/schemas/Erase"
     DoDuty:
-      description: It was done. Whoever owes it says so; the business unit reports it for them.
+      description: Records the duty as done. Sent by its owner, or reported by the business unit on their behalf.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do]
           properties:
             do: { type: string, enum: [do-duty] }
-            note: { type: string, maxLength: 20000, description: What came of it. }
+            note: { type: string, maxLength: 20000, description: A note of the outcome. }
     TakeBackDuty:
-      description: An entry was recorded by mistake. It stays in the journal and counts no more.
+      description: Withdraws an entry recorded by mistake. It stays in the journal but no longer counts.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6374,7 +6378,7 @@ components:
             do: { type: string, enum: [take-back-duty] }
             place: { type: integer, format: int64, minimum: 1 }
     ListItem:
-      description: Put a step of a review on the agenda.
+      description: Adds a review step to the agenda.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6385,7 +6389,7 @@ components:
             review: { type: string, maxLength: 200 }
             step: { type: string, maxLength: 200 }
     MoveMeeting:
-      description: The meeting is to be at another time. What is planned for it moves with it.
+      description: Reschedules the meeting, with everything planned for it.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6394,7 +6398,7 @@ components:
             do: { type: string, enum: [move-meeting] }
             startsAt: { $ref: "#/components/schemas/GivenWhen" }
     CallOffMeeting:
-      description: The meeting is not held. What was planned for it is planned no more.
+      description: Cancels the meeting, and the plans that depend on it.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6404,19 +6408,19 @@ components:
             reason: { type: string, maxLength: 20000 }
     SetJoiningLink:
       description: |
-        Where people join the meeting online. Everybody who is expected gets it in their calendar. Without `link` there is none any
-        more.
+        Sets the online joining link, which is sent to the calendars of all expected attendees. Omit `link` to remove
+        it.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do]
           properties:
             do: { type: string, enum: [set-joining-link] }
-            link: { type: string, maxLength: 20000, description: "It begins with https://", example: "https://video.example.org/j/1" }
+            link: { type: string, maxLength: 20000, description: "Must start with https://", example: "https://video.example.org/j/1" }
     AnswerInvitation:
       description: |
-        Whether somebody who is expected comes. People say it themselves; the business unit records it for others. A meeting that is
-        moved asks again.
+        Records whether an expected attendee will come. Users reply for themselves; the business unit can reply for
+        others. Rescheduling the meeting asks for new replies.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6424,10 +6428,10 @@ components:
           properties:
             do: { type: string, enum: [answer-invitation] }
             person: { type: string, minLength: 1, maxLength: 80 }
-            comes: { type: boolean, description: "False: they send their apologies." }
-            deputy: { type: string, minLength: 1, maxLength: 80, description: "Who comes in their place: one of their `deputies`." }
+            comes: { type: boolean, description: "False means that they send apologies." }
+            deputy: { type: string, minLength: 1, maxLength: 80, description: "The person attending in their place, from their `deputies`." }
     Arrive:
-      description: Somebody came in.
+      description: Records an arrival.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6439,7 +6443,7 @@ components:
             mode: { $ref: "#/components/schemas/Mode" }
             seat: { type: string, maxLength: 200, description: "The seat taken, by a member or deputy." }
     Depart:
-      description: Somebody left.
+      description: Records a departure.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6449,8 +6453,8 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
     TakeChair:
       description: |
-        Somebody who is there takes the chair, until somebody else does or they leave. Where the
-        framework says who chairs, a decision needs it; whether they may is judged item by item.
+        An attendee takes the chair until they leave or another takes over. If the framework says who chairs,
+        decisions require a chair. Eligibility is checked for each item.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6459,7 +6463,7 @@ components:
             do: { type: string, enum: [take-chair] }
             person: { type: string, minLength: 1, maxLength: 80 }
     DeclareInterest:
-      description: Somebody has an interest in an item and takes no part in it. It is a conflict of interest in the case too, which is closed to them from then on.
+      description: Declares that a person has an interest in an item and takes no part in it. This is also a conflict of interest in the case, and removes their access to it.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6469,7 +6473,7 @@ components:
             item: { type: string, maxLength: 200 }
             person: { type: string, minLength: 1, maxLength: 80 }
     Invite:
-      description: Invite somebody to one item. By it they see that item and no other, until it is concluded or its meeting's day is over.
+      description: Invites a person to one item. The invitation gives access to that item only, until it is concluded or the day of the meeting ends.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6479,7 +6483,7 @@ components:
             item: { type: string, maxLength: 200 }
             person: { type: string, minLength: 1, maxLength: 80 }
     EndInvitation:
-      description: Somebody is no longer invited to an item.
+      description: Withdraws an invitation to an item.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6490,8 +6494,8 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
     DecideItem:
       description: |
-        The body decides an item, or settles it where a disagreement on it has come to this body.
-        Votes keep dissent by name. Needs `If-Match`.
+        Records the body's decision on an item, or settles a disagreement escalated to this body. Votes record dissent
+        by name. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6502,11 +6506,11 @@ components:
             option: { type: string, maxLength: 200 }
             answers: { $ref: "#/components/schemas/AnswerMap" }
             votes: { type: array, items: { $ref: "#/components/schemas/Vote" } }
-            adopts: { type: integer, format: int64, minimum: 1, description: The place of an earlier report without effect that this decision adopts. }
+            adopts: { type: integer, format: int64, minimum: 1, description: The sequence number of an earlier report that had no effect and that this decision adopts. }
     DisagreeOnItem:
       description: |
-        The body does not agree on an item, which goes up: from those who decide to the first rung of
-        the ladder, from a body that had the disagreement to the next. Needs `If-Match`.
+        Records that the body cannot agree on an item, and escalates it: from the decision makers to the first level,
+        or from one level to the next. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6517,7 +6521,7 @@ components:
             reason: { type: string, maxLength: 20000 }
             votes: { type: array, items: { $ref: "#/components/schemas/Vote" } }
     CorrectAttendance:
-      description: Take back an arrival that was wrong, by its place in the body's journal. Needs `If-Match`.
+      description: Withdraws an incorrect arrival, by its sequence number in the body's journal. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -6531,7 +6535,7 @@ components:
       additionalProperties: false
       properties:
         person: { type: string, minLength: 1, maxLength: 80 }
-        seat: { type: string, maxLength: 200, description: "The seat they vote in. `casting vote` is the second vote of whoever chairs, where the framework gives one at a tie." }
+        seat: { type: string, maxLength: 200, description: "The voter's seat. `casting vote` is the chair's second vote in a tie, if the framework provides one." }
         ballot: { type: string, enum: [aye, "no", abstain] }
     AttendanceClass:
       type: string
@@ -6545,34 +6549,34 @@ components:
         reference: { type: string }
         title: { type: string }
         tag: { type: string, description: "The ETag, without its quotation marks." }
-        knownAt: { type: string, format: date-time, description: Entries recorded later are not seen. }
-        about: { type: string, format: date-time, description: Lateness is judged at this instant. }
+        knownAt: { type: string, format: date-time, description: Entries recorded after this time are ignored. }
+        about: { type: string, format: date-time, description: The instant at which lateness is evaluated. }
         facts: { type: array, items: { $ref: "#/components/schemas/Fact" } }
         reviews: { type: array, items: { $ref: "#/components/schemas/Review" } }
         itself: { $ref: "#/components/schemas/CaseItself" }
         obligations:
           type: array
-          description: "Everything that is due and not done, of the case itself and in all reviews, soonest first."
+          description: "All outstanding case duties and review steps, soonest first."
           items: { $ref: "#/components/schemas/Due" }
         findings: { type: array, items: { $ref: "#/components/schemas/FindingToSee" } }
         meetings: { type: array, items: { $ref: "#/components/schemas/MeetingLink" } }
         unseen:
           type: array
-          description: "What is left out, here and in the journal, until those who take two steps blind to each other have both taken theirs."
+          description: "Steps hidden here and in the journal until both of two mutually blind steps are completed."
           items: { $ref: "#/components/schemas/UnseenStep" }
-        withheld: { type: array, description: Why answers are taken out of entries of the journal., items: { $ref: "#/components/schemas/Reason" } }
-        papers: { type: array, description: "The papers of its reviews, those that are not for whoever asks among them.", items: { $ref: "#/components/schemas/CasePaper" } }
-        toDeclare: { type: array, description: "What has to be declared before anything of the case is shown; until then the rest is empty.", items: { $ref: "#/components/schemas/CaseDeclaration" } }
+        withheld: { type: array, description: The reasons why answers are withheld from journal entries., items: { $ref: "#/components/schemas/Reason" } }
+        papers: { type: array, description: "The papers of the case's reviews, including those that the caller may not read.", items: { $ref: "#/components/schemas/CasePaper" } }
+        toDeclare: { type: array, description: "The declarations required before the case is shown. Until they are made, the other fields are empty.", items: { $ref: "#/components/schemas/CaseDeclaration" } }
         names:
           type: object
-          description: "The names of the people the case names, by person id."
+          description: "The names of the people that the case refers to, keyed by person id."
           additionalProperties: { type: string }
     CasePart:
       type: string
       enum: [facts, reviews, tests, steps, next, obligations, findings, meetings, papers, names]
     CaseParts:
       type: object
-      description: "What was asked for of a `CaseFile`. Why something is not shown is always said."
+      description: "The requested parts of a `CaseFile`. The reasons for hidden content are always included."
       required: [reference, title, tag, knownAt, about, unseen, withheld, toDeclare]
       additionalProperties: false
       properties:
@@ -6594,7 +6598,7 @@ components:
         names: { type: object, additionalProperties: { type: string } }
     ReviewParts:
       type: object
-      description: "What was asked for of a `Review`."
+      description: "The requested parts of a `Review`."
       required: [review, type, framework, opened, agency, prohibits]
       additionalProperties: false
       properties:
@@ -6610,7 +6614,7 @@ components:
         prohibits: { type: array, items: { $ref: "#/components/schemas/Reason" } }
     CaseItselfParts:
       type: object
-      description: "What was asked for of a `CaseItself`."
+      description: "The requested parts of a `CaseItself`."
       required: [framework]
       additionalProperties: false
       properties:
@@ -6619,43 +6623,43 @@ components:
         next: { type: array, items: { $ref: "#/components/schemas/Offer" } }
     CaseItself:
       type: object
-      description: "The duties of the case itself, owed whatever review follows. Absent where the framework has none."
+      description: "The case duties, which apply regardless of the reviews that follow. Absent if the framework has none."
       required: [framework, steps, next]
       additionalProperties: false
       properties:
-        framework: { type: integer, description: "The version they go by: the one the case was opened under." }
+        framework: { type: integer, description: "The version that they use, which is the one the case was opened under." }
         steps: { type: array, items: { $ref: "#/components/schemas/Step" } }
         next:
           type: array
-          description: "What may be done next, and what is refused and why."
+          description: "The available actions, and the refused ones with reasons."
           items: { $ref: "#/components/schemas/Offer" }
     CasePaper:
       type: object
-      description: "A paper of a review: what it puts together, and who may see it."
+      description: "A review paper, with its sources and audience."
       required: [review, paper, name, drawnFrom, seenBy, restricted, rule]
       additionalProperties: false
       properties:
         review: { type: string }
-        paper: { type: string, description: Its id in the framework. }
+        paper: { type: string, description: The id in the framework. }
         name: { type: string }
-        drawnFrom: { type: array, description: "What its answers come from, in words.", items: { type: string } }
-        seenBy: { type: array, description: "Who may see it, in words. Empty where the framework does not say.", items: { type: string } }
-        draftUntil: { type: string, description: "The step until which it is a draft, in words. Left out when it is none." }
-        restricted: { type: array, description: "Why it is not for whoever asks: its answers are left out of the journal, but for what they or their agency gave. Empty when it is for them.", items: { $ref: "#/components/schemas/Reason" } }
+        drawnFrom: { type: array, description: "A description of the sources of its answers.", items: { type: string } }
+        seenBy: { type: array, description: "A description of who may see it. Empty if the framework does not say.", items: { type: string } }
+        draftUntil: { type: string, description: "The name of the step until which it is a draft. Absent if it is not a draft." }
+        restricted: { type: array, description: "Why the caller may not read the paper. Its answers are then withheld from the journal, except those given by the caller or their agency. Empty if the caller may read it.", items: { $ref: "#/components/schemas/Reason" } }
         rule: { $ref: "#/components/schemas/Rule" }
     Paper:
       type: object
-      description: What a paper of a review puts together.
+      description: The compiled content of a review paper.
       required: [reference, answers, partly, columns, entries, toDeclare]
       additionalProperties: false
       properties:
         reference: { type: string }
         paper: { $ref: "#/components/schemas/CasePaper" }
-        answers: { type: array, description: "What it is drawn from, by when it was given.", items: { $ref: "#/components/schemas/PaperAnswers" } }
-        partly: { type: boolean, description: Whether some of what it is drawn from is kept from whoever asks by another rule. }
-        columns: { type: array, description: "What is told of each of the entries that it puts in order. Empty when it puts none.", items: { type: string } }
-        entries: { type: array, description: "Those entries, the earliest first; what has no date is last.", items: { $ref: "#/components/schemas/PaperEntry" } }
-        toDeclare: { type: array, description: "What has to be declared before anything of the case is shown; then the rest is empty.", items: { $ref: "#/components/schemas/CaseDeclaration" } }
+        answers: { type: array, description: "The source answers, in the order they were given.", items: { $ref: "#/components/schemas/PaperAnswers" } }
+        partly: { type: boolean, description: Whether another rule withholds some of the sources from the caller. }
+        columns: { type: array, description: "The columns of the merged entries. Empty if the paper merges none.", items: { type: string } }
+        entries: { type: array, description: "The merged entries, earliest first, with undated ones last.", items: { $ref: "#/components/schemas/PaperEntry" } }
+        toDeclare: { type: array, description: "The declarations required before the case is shown. Until they are made, the other fields are empty.", items: { $ref: "#/components/schemas/CaseDeclaration" } }
     PaperAnswers:
       type: object
       required: [step, name, happened, answers]
@@ -6665,15 +6669,15 @@ components:
         name: { type: string }
         agency: { type: string }
         happened: { $ref: "#/components/schemas/When" }
-        cameTo: { type: string, description: "The answer, option or outcome that was chosen, in words." }
-        answers: { type: array, description: "But for the entries that stand in one order.", items: { $ref: "#/components/schemas/PaperAnswer" } }
+        cameTo: { type: string, description: "The chosen answer, option or outcome, as text." }
+        answers: { type: array, description: "Excludes the entries that are merged chronologically.", items: { $ref: "#/components/schemas/PaperAnswer" } }
     PaperAnswer:
       type: object
       required: [question, answer]
       additionalProperties: false
       properties:
         question: { type: string }
-        answer: { type: string, description: In words. }
+        answer: { type: string, description: "The answer, as text." }
     PaperEntry:
       type: object
       required: [cells]
@@ -6681,18 +6685,18 @@ components:
       properties:
         agency: { type: string }
         when: { $ref: "#/components/schemas/When" }
-        cells: { type: array, description: "A text for each column.", items: { type: string } }
+        cells: { type: array, description: "One string per column.", items: { type: string } }
     CaseDeclaration:
       type: object
       required: [id, says, rule]
       additionalProperties: false
       properties:
         id: { type: string }
-        says: { type: string, description: As whoever declares it says it. }
+        says: { type: string, description: The wording of the declaration. }
         rule: { $ref: "#/components/schemas/Rule" }
     UnseenStep:
       type: object
-      description: "A step that whoever asks may not see yet, whether or not it has been taken."
+      description: "A step that the caller may not see yet, whether or not it has been completed."
       required: [review, step, reason]
       additionalProperties: false
       properties:
@@ -6708,10 +6712,9 @@ components:
         label: { type: string }
         value:
           description: |
-            true or false, the id of an option, a day or time, a whole number, text, a list of
-            entries, `{"notKnown": true}`, `{"none": true}` or `{"erased": true}`. A date that is
-            known in part is its month and year, such as 2019-03, or its year; programs that name
-            no description with them get `{"notKnown": true}`.
+            true or false, an option id, a date or timestamp, an integer, text, a list of entries,
+            `{"notKnown": true}`, `{"none": true}` or `{"erased": true}`. A partial date is a year and month, such as
+            2019-03, or a year. Clients that request an API version without partial dates get `{"notKnown": true}`.
         words: { type: string }
     Review:
       type: object
@@ -6720,28 +6723,28 @@ components:
       properties:
         review: { type: string }
         type: { $ref: "#/components/schemas/ReviewType" }
-        framework: { type: integer, description: The version it goes by. }
+        framework: { type: integer, description: The framework version that the review uses. }
         opened: { $ref: "#/components/schemas/When" }
-        agency: { type: string, description: The agency that referred. }
+        agency: { type: string, description: The referring agency. }
         tests: { type: array, items: { $ref: "#/components/schemas/Test" } }
         steps: { type: array, items: { $ref: "#/components/schemas/Step" } }
         next:
           type: array
-          description: "What may be done next, and what is refused and why."
+          description: "The available actions, and the refused ones with reasons."
           items: { $ref: "#/components/schemas/Offer" }
         closed: { $ref: "#/components/schemas/Closed" }
         prohibits:
           type: array
-          description: "What may not be done in it in such a case, by which rule."
+          description: "What is prohibited in this review for this case, and by which rule."
           items: { $ref: "#/components/schemas/Reason" }
     Closed:
       type: object
-      description: "The step that ended a review, and with what. It may be the last one: where something is open again, the review goes on."
+      description: "The step that ended a review, and its outcome. It may be the last step; if a step is open again, the review continues."
       required: [step, outcome, when, rule]
       additionalProperties: false
       properties:
         step: { type: string }
-        outcome: { type: string, description: The label of what it came to. }
+        outcome: { type: string, description: The outcome's label. }
         when: { $ref: "#/components/schemas/When" }
         rule: { $ref: "#/components/schemas/Rule" }
     ReviewType:
@@ -6754,7 +6757,7 @@ components:
         rule: { $ref: "#/components/schemas/Rule" }
     Test:
       type: object
-      description: A test and what it came to. None of them decides.
+      description: A review criterion and its result. Results do not make the decision.
       required: [rule, name, strength, finding]
       additionalProperties: false
       properties:
@@ -6764,7 +6767,7 @@ components:
         finding: { $ref: "#/components/schemas/Finding" }
     Finding:
       type: object
-      description: What a test came to, part by part.
+      description: The result of a criterion, with each sub-condition.
       required: [says, answer, parts]
       additionalProperties: false
       properties:
@@ -6785,15 +6788,15 @@ components:
         waitsFor: { type: array, items: { $ref: "#/components/schemas/Reason" } }
         due: { type: array, items: { $ref: "#/components/schemas/Due" } }
         outcome: { $ref: "#/components/schemas/StepOutcome" }
-        place: { type: integer, format: int64, description: The entry that met it. }
+        place: { type: integer, format: int64, description: The sequence number of the entry that completed the step. }
         met: { $ref: "#/components/schemas/When" }
-        planned: { allOf: [ { $ref: "#/components/schemas/When" } ], description: "The day it is planned for, as last set." }
+        planned: { allOf: [ { $ref: "#/components/schemas/When" } ], description: "The latest planned date." }
         silence:
           allOf: [{ $ref: "#/components/schemas/Reason" }]
-          description: "Why it counts as answered, though nobody answered in time."
+          description: "Why the step counts as answered although no answer was given in time."
         byAgency:
           type: object
-          description: "Where each involved agency owes an answer, what each gave; empty where that is withheld from whoever asks."
+          description: "Each agency's answer, if every involved agency owes one. Empty if withheld from the caller."
           additionalProperties: { type: string }
     StepOutcome:
       type: object
@@ -6814,24 +6817,24 @@ components:
       required: [review, step, stepName, rule, owes, target, state, says, anchorPlace]
       additionalProperties: false
       properties:
-        review: { type: string, description: Empty for a duty of the case itself. }
+        review: { type: string, description: Empty for a case duty. }
         step: { type: string }
         stepName: { type: string }
         rule: { $ref: "#/components/schemas/Rule" }
         owes: { $ref: "#/components/schemas/Owes" }
-        target: { type: boolean, description: "An aim, not a limit." }
+        target: { type: boolean, description: "Whether this is a target rather than a limit." }
         state: { type: string, enum: [not-yet-running, open, overdue, met, met-late, missed, no-longer-asked] }
-        says: { type: string, description: "The whole in words, also when there is no date yet." }
-        day: { type: string, format: date, description: The last day on which it is in time. }
-        dueBefore: { type: string, format: date-time, description: The first instant that is too late. }
+        says: { type: string, description: "A description of the deadline, even if it has no date yet." }
+        day: { type: string, format: date, description: The due date (inclusive). }
+        dueBefore: { type: string, format: date-time, description: The instant at which it becomes overdue. }
         reckoning: { $ref: "#/components/schemas/Reckoning" }
         opens: { $ref: "#/components/schemas/Reckoning" }
-        anchorPlace: { type: integer, format: int64, description: "The entry it is counted from, 0 for none." }
+        anchorPlace: { type: integer, format: int64, description: "The sequence number of the entry that it is counted from, or 0 for none." }
         extendedFrom: { type: string, format: date }
-        nobody: { type: string, description: "That there is nobody to do it, where that is so: nobody holds the post that owes it." }
+        nobody: { type: string, description: "A message saying that the responsible post is vacant, if so." }
     Reckoning:
       type: object
-      description: "How a date was counted, in words and as data."
+      description: "How a deadline was calculated, as text and as data."
       required: [words, from, limit, day, tooLateFrom, skipped, provisional, assumed, calendar]
       additionalProperties: false
       properties:
@@ -6840,14 +6843,14 @@ components:
         limit:
           type: string
           description: >
-            The amount in words. From the description of 2026-12-23 on it is followed by
-            "(counting days on which the office is closed)" where that applies.
+            The duration as text. From API version 2026-12-23, it is followed by "(counting days on which the office
+            is closed)" where that applies.
           example: 15 working days
         day: { type: string, format: date }
         tooLateFrom: { type: string, format: date-time }
         skipped: { type: array, items: { $ref: "#/components/schemas/SkippedDay" } }
-        provisional: { type: boolean, description: Bank holidays are not yet published so far ahead. }
-        assumed: { type: boolean, description: "The hour is not known, so hours count from the start of the day." }
+        provisional: { type: boolean, description: Whether the date is provisional because bank holidays are not yet published that far ahead. }
+        assumed: { type: boolean, description: "Whether hours are counted from the start of the day because the time is not known." }
         calendar: { $ref: "#/components/schemas/CalendarVersion" }
     SkippedDay:
       type: object
@@ -6871,7 +6874,7 @@ components:
         act: { type: string, enum: [do, plan-meeting, plan-day, decide, endorse, extend, raise-disagreement, escalate-disagreement, settle-disagreement] }
         step: { type: string }
         label: { type: string }
-        open: { type: boolean, description: Whether nothing refuses it. }
+        open: { type: boolean, description: Whether the action is currently allowed. }
         refused: { type: array, items: { $ref: "#/components/schemas/Reason" } }
         options: { type: array, items: { $ref: "#/components/schemas/OfferChoice" } }
         asks: { type: array, items: { $ref: "#/components/schemas/Ask" } }
@@ -6895,14 +6898,14 @@ components:
         hint: { type: string }
         kind: { type: string, enum: [yes-no, choice, day, moment, number, text, narrative, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
-        none: { type: string, description: "What an explicit none is called. Without it none is not an answer." }
-        open: { type: boolean, description: "A bare yes or no is refused." }
+        none: { type: string, description: "The label for an explicit answer of none. If absent, none is not accepted." }
+        open: { type: boolean, description: "Whether a bare yes or no is refused." }
         parts:
           type: array
-          description: What is asked of each entry of a group.
+          description: The questions for each entry of a group.
           items: { $ref: "#/components/schemas/AskPart" }
-        personal: { type: boolean, description: "Kept apart, so that it can be lawfully erased." }
-        onlyFor: { type: array, items: { type: string }, description: "The options it belongs to; empty means all." }
+        personal: { type: boolean, description: "Whether the answer is personal data, stored separately so that it can be lawfully erased." }
+        onlyFor: { type: array, items: { type: string }, description: "The options that the question applies to. Empty means all." }
         rule: { $ref: "#/components/schemas/Rule" }
     AskPart:
       type: object
@@ -6915,11 +6918,11 @@ components:
         kind: { type: string, enum: [yes-no, choice, day, moment, number, text, narrative, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string }
-        open: { type: boolean, description: "A bare yes or no is refused." }
-        needed: { type: boolean, description: "Each entry must answer it, be it that it is not known." }
+        open: { type: boolean, description: "Whether a bare yes or no is refused." }
+        needed: { type: boolean, description: "Whether each entry requires an answer, which can be not known." }
     FindingToSee:
       type: object
-      description: "Something to look at again, with the entry it speaks of."
+      description: "A finding that needs attention, with the entry that it concerns."
       required: [place, reason]
       additionalProperties: false
       properties:
@@ -6958,22 +6961,22 @@ components:
       properties:
         counter: { type: integer, format: int64 }
         made: { type: string, format: date-time }
-        leaves: { type: integer, format: int64, description: "How many journals and published texts it holds." }
-        entries: { type: integer, format: int64, description: "How many entries the journals have together." }
-        block: { type: string, description: "The text that is signed, with its signature, as it stands in a file of heads." }
+        leaves: { type: integer, format: int64, description: "The number of journals and published texts that the tree head covers." }
+        entries: { type: integer, format: int64, description: "The total number of entries in those journals." }
+        block: { type: string, description: "The signed text and its signature, as written in a file of tree heads." }
     SigningKeys:
       type: object
       required: [signsNow, keys]
       additionalProperties: false
       properties:
-        signsNow: { type: string, description: "The id of the key that signs now." }
+        signsNow: { type: string, description: "The id of the current signing key." }
         keys: { type: array, items: { $ref: "#/components/schemas/SigningKey" } }
     SigningKey:
       type: object
       required: [id, algorithm, encoded]
       additionalProperties: false
       properties:
-        id: { type: string, description: "The first sixteen hexadecimal digits of SHA-256 over the key." }
+        id: { type: string, description: "The first sixteen hexadecimal digits of the key's SHA-256." }
         algorithm: { type: string, enum: [Ed25519] }
         encoded: { type: string, description: "X.509 SubjectPublicKeyInfo in Base64." }
     Readings:
@@ -6991,11 +6994,11 @@ components:
       additionalProperties: false
       properties:
         at: { type: string, format: date-time }
-        name: { type: string, description: "Of whoever it was, or that they hold nothing here." }
-        capacity: { type: string, description: "What they held at that time, in words." }
+        name: { type: string, description: "The user's name, or a note that they have no role in the partnership." }
+        capacity: { type: string, description: "The user's roles at the time, as text." }
         what: { type: string, enum: [case, timeline, history, paper, file, entry, journal, meeting, export, proof, comparison, readings, access, people, sample, search, subject-access, actions] }
-        part: { type: string, description: "Which part of it: what the framework calls the paper, or the entry that attached the file. Left out for the whole." }
-        refused: { type: boolean, description: Whether it was not shown to them. }
+        part: { type: string, description: "The part accessed: the paper's name in the framework, or the entry that attached the file. Absent for the whole resource." }
+        refused: { type: boolean, description: Whether access was denied. }
     AgencyReturn:
       type: object
       required: [reference, review, step, name, agency, agencyName, answers, asks, readers, saved, agreedFirst, colleagues]
@@ -7004,17 +7007,17 @@ components:
         reference: { type: string }
         review: { type: string }
         step: { type: string }
-        name: { type: string, description: What the step is called. }
+        name: { type: string, description: The step's name. }
         agency: { type: string }
         agencyName: { type: string }
-        answers: { type: array, description: "How it may be answered. Empty: it is answered or not.", items: { $ref: "#/components/schemas/StepOutcome" } }
+        answers: { type: array, description: "The possible responses. Empty if the step is simply answered or not.", items: { $ref: "#/components/schemas/StepOutcome" } }
         asks: { type: array, items: { $ref: "#/components/schemas/Ask" } }
         readers: { type: array, description: The roles and bodies that will be able to read the return once it is sent., items: { type: string } }
-        words: { type: string, description: What the business unit adds. }
-        saved: { type: array, description: What is saved and not sent., items: { $ref: "#/components/schemas/SavedAnswer" } }
+        words: { type: string, description: Additional text from the business unit. }
+        saved: { type: array, description: Draft answers that have not been sent., items: { $ref: "#/components/schemas/SavedAnswer" } }
         sent: { $ref: "#/components/schemas/SentReturn" }
-        agreedFirst: { type: boolean, description: "Whether a manager of the agency, who did not write it, has to agree before it is sent." }
-        colleagues: { type: array, description: Who can be asked to agree., items: { $ref: "#/components/schemas/Colleague" } }
+        agreedFirst: { type: boolean, description: "Whether a manager of the agency who did not write the return must approve it before it is sent." }
+        colleagues: { type: array, description: The people who can be asked to approve it., items: { $ref: "#/components/schemas/Colleague" } }
         word: { $ref: "#/components/schemas/ManagersWord" }
     Actions:
       type: object
@@ -7031,28 +7034,28 @@ components:
       additionalProperties: false
       properties:
         reference: { type: string }
-        action: { type: string, description: Its id in the case. }
-        what: { description: "What is to be done, as in the facts of a case." }
-        recommendation: { type: string, description: "The one that it answers, where the case opens." }
+        action: { type: string, description: The action's id within the case. }
+        what: { description: "What must be done, in the same format as a case's facts." }
+        recommendation: { type: string, description: "The recommendation that the action addresses, if the caller can access the case." }
         review: { type: string }
         agency: { type: string }
         agencyName: { type: string }
-        person: { type: string, description: "Who of the agency does it. Left out: the agency says who." }
+        person: { type: string, description: "The responsible person at the agency. If absent, the agency decides." }
         by: { type: string, format: date, description: The last day. }
-        state: { type: string, enum: [agreed, under-way, done, cannot, accepted, given-up], description: "`done` and `cannot` wait for the business unit." }
-        reports: { type: boolean, description: Whether the signed-in person may say how far it has come. }
-        evidence: { type: array, items: { type: string }, description: "What the files are called that are attached to it, as to a step of its review." }
+        state: { type: string, enum: [agreed, under-way, done, cannot, accepted, given-up], description: "`done` and `cannot` await sign-off by the business unit." }
+        reports: { type: boolean, description: Whether the caller may report progress. }
+        evidence: { type: array, items: { type: string }, description: "The names of the files attached to the action, in the same way as to a step of its review." }
         said: { type: array, items: { $ref: "#/components/schemas/ActionSaid" } }
     ActionSaid:
       type: object
       required: [place, when, by, came]
       additionalProperties: false
       properties:
-        place: { type: integer, format: int64, description: Its entry. }
+        place: { type: integer, format: int64, description: The sequence number of its journal entry. }
         when: { type: string }
         by: { type: string }
-        came: { type: string, enum: [agreed, under-way, done, cannot, accepted, given-up], description: What the action came to by it. }
-        text: { description: "As in the facts of a case." }
+        came: { type: string, enum: [agreed, under-way, done, cannot, accepted, given-up], description: The action's status after this entry. }
+        text: { description: "In the same format as a case's facts." }
     Colleague:
       type: object
       required: [person, name]
@@ -7062,36 +7065,36 @@ components:
         name: { type: string }
     ManagersWord:
       type: object
-      description: Who was asked to agree.
+      description: The request for a manager's approval.
       required: [writer, manager, at, theirs]
       additionalProperties: false
       properties:
         writer: { type: string }
         manager: { type: string }
         at: { type: string, format: date-time }
-        theirs: { type: boolean, description: Whether it is the caller who was asked. }
-        answer: { type: string, description: "How the agency is to answer, by its id." }
-        handedBack: { type: string, description: "What they said when they handed it back. Left out: it waits for them." }
+        theirs: { type: boolean, description: Whether the caller is the manager who was asked. }
+        answer: { type: string, description: "The id of the agency's proposed response." }
+        handedBack: { type: string, description: "The manager's reason for handing the return back. Absent while approval is pending." }
     SavedAnswer:
       type: object
       required: [id, value, by, at, seen]
       additionalProperties: false
       properties:
         id: { type: string }
-        value: { description: "As in the facts of a case." }
-        by: { type: string, description: Who wrote it last. }
+        value: { description: "In the same format as a case's facts." }
+        by: { type: string, description: Who last edited the answer. }
         at: { type: string, format: date-time }
-        seen: { type: integer, description: "How often it has been written: send it back with what replaces it." }
+        seen: { type: integer, description: "The answer's revision count. Send it back when replacing the answer." }
     SentReturn:
       type: object
       required: [place, by, when, answer]
       additionalProperties: false
       properties:
-        place: { type: integer, format: int64, description: Its entry. }
+        place: { type: integer, format: int64, description: The sequence number of its journal entry. }
         by: { type: string }
         when: { type: string }
-        answer: { type: string, description: "How the agency answered, in words." }
-        read: { type: string, format: date-time, description: "When those who decide read it first. Left out: it may be taken back." }
+        answer: { type: string, description: "The agency's response, as text." }
+        read: { type: string, format: date-time, description: "When a decision maker first read the return. If absent, it can still be withdrawn." }
     Files:
       type: object
       required: [files]
@@ -7103,36 +7106,36 @@ components:
       required: [file, place, state, type, length, by, attached, earlier]
       additionalProperties: false
       properties:
-        file: { type: string, description: Its id. }
-        place: { type: integer, format: int64, description: "The entry that attached it. It is erased as the answer `file` of that entry." }
+        file: { type: string, description: The file's id. }
+        place: { type: integer, format: int64, description: "The sequence number of the entry that attached the file. To erase the file, erase that entry's `file` answer." }
         state: { type: string, enum: [opens, being-checked, harmful, erased] }
-        name: { type: string, description: "What it is called. Left out once it is erased." }
-        type: { type: string, description: "What it is by its own bytes.", example: application/pdf }
-        length: { type: integer, format: int64, description: In bytes. }
-        sha256: { type: string, description: "Of the file, in hex. Left out once it is erased." }
-        review: { type: string, description: "The review of the step that it belongs to. Left out for a case or meeting as a whole." }
+        name: { type: string, description: "The file name. Absent after erasure." }
+        type: { type: string, description: "The file type, detected from the content.", example: application/pdf }
+        length: { type: integer, format: int64, description: The size in bytes. }
+        sha256: { type: string, description: "The hex SHA-256 of the file. Absent after erasure." }
+        review: { type: string, description: "The review of the step that the file belongs to. Absent for a file on a case or meeting as a whole." }
         step: { type: string }
-        agency: { type: string, description: "Whose it is, where each involved agency answers the step." }
-        by: { type: string, description: Who attached it. }
+        agency: { type: string, description: "The agency, for a step that each involved agency answers." }
+        by: { type: string, description: Who uploaded the file. }
         attached: { type: string, format: date-time }
-        earlier: { type: array, description: "The versions before it, the newest first.", items: { $ref: "#/components/schemas/AttachedFile" } }
+        earlier: { type: array, description: "Earlier versions, newest first.", items: { $ref: "#/components/schemas/AttachedFile" } }
     Packs:
       type: object
       required: [packs, fresh, mayMake]
       additionalProperties: false
       properties:
         packs: { type: array, items: { $ref: "#/components/schemas/PackLine" } }
-        fresh: { type: integer, description: "How many parts have come since the last one. Counted for whoever may make one." }
+        fresh: { type: integer, description: "The number of parts added since the last pack. Counted only for users who may create a pack." }
         mayMake: { type: boolean }
     PackLine:
       type: object
       required: [number, made, by, pages]
       additionalProperties: false
       properties:
-        number: { type: integer, description: "1 for the first; those after it are supplements." }
+        number: { type: integer, description: "1 for the first pack; higher numbers are supplements." }
         made: { type: string, format: date-time }
         by: { type: string }
-        pages: { type: integer, description: 0 while it is being made. }
+        pages: { type: integer, description: "0 while it is being generated." }
     Pack:
       type: object
       required: [number, title, marking, made, pages, parts]
@@ -7142,7 +7145,7 @@ components:
         title: { type: string }
         marking: { type: string, description: The protective marking of each page. }
         made: { type: string, format: date-time }
-        pages: { type: integer, description: 0 while it is being made. }
+        pages: { type: integer, description: "0 while it is being generated." }
         pdf: { $ref: "#/components/schemas/PackFile" }
         parts: { type: array, items: { $ref: "#/components/schemas/PackPart" } }
     PackNote:
@@ -7150,16 +7153,16 @@ components:
       required: [part]
       additionalProperties: false
       properties:
-        part: { type: integer, format: int32, minimum: 1, description: "Which of the pack's `parts`: 1 for the first." }
-        text: { type: string, maxLength: 10000, description: "It replaces the note before. Left out, that note is taken away." }
+        part: { type: integer, format: int32, minimum: 1, description: "The position in the pack's `parts`, starting at 1." }
+        text: { type: string, maxLength: 10000, description: "Replaces the previous note. Omit to delete it." }
     PackFile:
       type: object
-      description: How far the PDF is. Left out until somebody asks for it.
+      description: The status of the PDF. Absent until it is requested.
       required: [state, done, parts, percent]
       additionalProperties: false
       properties:
         state: { type: string, enum: [waits, made, failed] }
-        done: { type: integer, description: How many parts are ready. }
+        done: { type: integer, description: The number of parts completed. }
         parts: { type: integer }
         percent: { type: integer, description: "The share of the work that is done. 0 while the PDF is queued." }
         failure: { type: string, description: "Why it failed, as a message for the user." }
@@ -7168,27 +7171,27 @@ components:
       required: [firstPage, pages, shown, passages]
       additionalProperties: false
       properties:
-        firstPage: { type: integer, description: 0 where it is not in the PDF. }
+        firstPage: { type: integer, description: "0 if the part is not in the PDF." }
         pages: { type: integer }
-        shown: { type: boolean, description: "Whether it is for the caller. Of others nothing is told but their pages." }
+        shown: { type: boolean, description: "Whether the caller may read the part. For hidden parts, only the pages are given." }
         title: { type: string }
-        source: { type: string, description: "Whose it is, and of when." }
-        reference: { type: string, description: "Of the case. Left out for a part of the meeting itself." }
-        file: { type: string, description: "An attached file, by its id. It is had among the files of the case or the meeting." }
+        source: { type: string, description: "The part's author and date." }
+        reference: { type: string, description: "The case reference. Absent for a part that belongs to the meeting itself." }
+        file: { type: string, description: "The id of an attached file, which can be downloaded from the files of the case or meeting." }
         notPrinted: { type: string, description: Why that file is not in the PDF. }
-        note: { type: string, description: What the caller noted on it. Nobody else sees it. }
+        note: { type: string, description: The caller's private note on the part. }
         passages: { type: array, items: { $ref: "#/components/schemas/Passage" } }
     Passage:
       type: object
-      description: "A paragraph, a question with its answer, or rows in columns."
+      description: "A paragraph, a question with its answer, or a table."
       required: [heads, rows, onPages]
       additionalProperties: false
       properties:
         question: { type: string }
         text: { type: string }
-        heads: { type: array, description: "The columns, where it has rows.", items: { type: string } }
+        heads: { type: array, description: "The column headings, for a table.", items: { type: string } }
         rows: { type: array, items: { type: array, items: { type: string } } }
-        onPages: { type: array, description: "The page of each row, or of the whole.", items: { type: integer } }
+        onPages: { type: array, description: "The page of each row, or of the whole passage.", items: { type: integer } }
     Refusals:
       type: object
       required: [refusals, page, pages, total]
@@ -7204,10 +7207,10 @@ components:
       additionalProperties: false
       properties:
         at: { type: string, format: date-time }
-        name: { type: string, description: "Of whoever wanted it, or that they hold nothing here." }
-        operation: { type: string, description: "What was asked, as entries say it in `do`." }
-        wanted: { type: string, description: The same in words. }
-        reference: { type: string, description: "Of the case. Left out where it was of none, or does not open for whoever asks." }
+        name: { type: string, description: "The requester's name, or a note that they have no role in the partnership." }
+        operation: { type: string, description: "The requested operation, as a `do` value." }
+        wanted: { type: string, description: A description of the operation. }
+        reference: { type: string, description: "The case reference. Absent if there was no case or the caller cannot access it." }
         meeting:
           type: object
           required: [body, meeting]
@@ -7217,15 +7220,15 @@ components:
             meeting: { type: string }
         rules:
           type: array
-          description: The rules that refused; none where an answer was missing or did not fit the record.
+          description: The rules that refused the request. Empty if an answer was missing or inconsistent with the record.
           items:
             type: object
             required: [id]
             additionalProperties: false
             properties:
               id: { type: string }
-              says: { type: string, description: As the newest policy that has it. }
-        changedMeanwhile: { type: boolean, description: Whether what they had seen had changed meanwhile. }
+              says: { type: string, description: The rule's wording in the latest policy version that has it. }
+        changedMeanwhile: { type: boolean, description: Whether the request was based on a state that had since changed. }
     ChainCheck:
       type: object
       required: [holds, says]
@@ -7329,20 +7332,20 @@ components:
         recorded: { type: string, format: date-time }
         by: { $ref: "#/components/schemas/EntryBy" }
         basis: { type: string, enum: [act, report] }
-        framework: { type: integer, description: The version it was judged by. }
-        calendar: { type: integer, description: The version of the calendar it was judged by. }
+        framework: { type: integer, description: The framework version used to validate the entry. }
+        calendar: { type: integer, description: The calendar version used to validate the entry. }
         effective: { type: boolean }
         marks: { type: array, items: { $ref: "#/components/schemas/Mark" } }
         criteria:
           type: object
-          description: "Every limb's answer at that moment, by rule id."
+          description: "The result of every sub-condition at that time, keyed by rule id."
           additionalProperties: { $ref: "#/components/schemas/Finding" }
         what:
           type: object
-          description: "The parts of what happened, by the names of the journal: ids of steps, options and reviews, and answers. Of a sample of cases, `size`, `population` and `populationHash` are absent where they are not shown to the caller, and so are cases that are not open to them."
+          description: "The event data, using the journal's field names: ids of steps, options and reviews, and answers. For a case sample, `size`, `population` and `populationHash` are absent if hidden from the caller, as are cases that the caller cannot access."
           additionalProperties: {}
-        previous: { type: string, description: "The hash of the entry before it, in hex." }
-        hash: { type: string, description: "Over the hash before it and the bytes as stored, in hex." }
+        previous: { type: string, description: "The hex hash of the previous entry." }
+        hash: { type: string, description: "The hex hash of the previous hash and the stored bytes." }
     EntryBy:
       type: object
       required: [person, capacity]
@@ -7383,30 +7386,30 @@ components:
       required: [body, name, day, tag, programme, duties, agenda, names]
       additionalProperties: false
       properties:
-        body: { type: string, description: Empty for the duties that stand with no body. }
+        body: { type: string, description: Empty for the duties that belong to no body. }
         name: { type: string }
-        day: { type: string, format: date, description: The day it is answered for. }
+        day: { type: string, format: date, description: The date that the response applies to. }
         tag: { type: string, description: "The ETag, without its quotation marks." }
         programme:
           type: array
-          description: "Which of its meetings were held, are set, or are missing."
+          description: "The body's held, scheduled and missing meetings."
           items: { $ref: "#/components/schemas/Recurring" }
         duties: { type: array, items: { $ref: "#/components/schemas/StandingDuty" } }
         agenda:
           type: array
-          description: "What stands on its agendas, in whichever months."
+          description: "The body's standing agenda items, for all months."
           items: { $ref: "#/components/schemas/AgendaItem" }
         names: { type: object, additionalProperties: { type: string } }
     Recurring:
       type: object
-      description: "One time that something is asked for outside any one review, and how it stands."
+      description: "One occurrence of a requirement outside any review, and its status."
       required: [rule, owes, state, by, says]
       additionalProperties: false
       properties:
         rule: { $ref: "#/components/schemas/Rule" }
         owes: { $ref: "#/components/schemas/Owes" }
         state: { type: string, enum: [kept, set, open, overdue, missed, unusual] }
-        by: { type: string, format: date, description: The last day on which it is in time. }
+        by: { type: string, format: date, description: The due date (inclusive). }
         says: { type: string }
     Duties:
       type: object
@@ -7421,23 +7424,23 @@ components:
       properties:
         duty: { type: string }
         name: { type: string }
-        body: { type: string, description: The body that it stands with. Absent where it stands with none. }
+        body: { type: string, description: The body that the duty belongs to. Absent if there is none. }
         rule: { $ref: "#/components/schemas/Rule" }
         owner: { $ref: "#/components/schemas/Owes" }
-        often: { type: array, description: "How often it is asked for, in words.", items: { type: string } }
-        tells: { type: array, description: To whom what comes of it goes., items: { type: string } }
+        often: { type: array, description: "The frequency, as text.", items: { type: string } }
+        tells: { type: array, description: The recipients of the outcome., items: { type: string } }
         standing: { type: array, items: { $ref: "#/components/schemas/Recurring" } }
         done: { type: array, items: { $ref: "#/components/schemas/DutyDone" } }
-        mayRecord: { type: boolean, description: Whether whoever asks may record that it was done. }
+        mayRecord: { type: boolean, description: Whether the caller may record the duty as done. }
     DutyDone:
       type: object
       required: [place, happened, by]
       additionalProperties: false
       properties:
-        place: { type: integer, format: int64, description: Its entry. }
+        place: { type: integer, format: int64, description: The sequence number of its journal entry. }
         happened: { $ref: "#/components/schemas/When" }
         by: { type: string }
-        note: { type: string, description: What came of it. }
+        note: { type: string, description: A note of the outcome. }
     AgendaItem:
       type: object
       required: [item, name, rule, months, publicity]
@@ -7448,10 +7451,10 @@ components:
         rule: { $ref: "#/components/schemas/Rule" }
         months:
           type: array
-          description: "The months in whose meetings it stands, from 1; none for every meeting."
+          description: "The months in which the item is on the agenda, numbered from 1. Empty means every meeting."
           items: { type: integer, minimum: 1, maximum: 12 }
-        publicity: { type: string, enum: [public, exempt, not-set], description: Only what is public is shown to the public. }
-        because: { type: string, description: Why it is exempt. }
+        publicity: { type: string, enum: [public, exempt, not-set], description: Only public items are shown to the public. }
+        because: { type: string, description: The reason for the exemption. }
     Attendance:
       type: object
       required: [members]
@@ -7466,12 +7469,12 @@ components:
         person: { type: string }
         name: { type: string }
         seats: { type: array, items: { type: string } }
-        meetings: { type: integer, description: How many were held while they held a seat. }
+        meetings: { type: integer, description: The number of meetings held while the member had a seat. }
         came: { type: integer }
-        apologies: { type: integer, description: "To how many they did not come, and had said so." }
-        deputies: { type: integer, description: To how many of those they sent a deputy. }
+        apologies: { type: integer, description: "The number of meetings missed with apologies." }
+        deputies: { type: integer, description: The number of those meetings to which the member sent a deputy. }
     MinutesEntry:
-      description: "What is done with minutes, told apart by `do`."
+      description: "An operation on minutes, selected by `do`."
       oneOf:
         - $ref: "#/components/schemas/WriteMinutes"
         - $ref: "#/components/schemas/SendMinutes"
@@ -7485,7 +7488,7 @@ components:
           confirm-minutes: "#/components/schemas/ConfirmMinutes"
           return-minutes: "#/components/schemas/ReturnMinutes"
     WriteMinutes:
-      description: Write beside what the record says of a part. For the business unit, until they are confirmed; after that it begins the next version.
+      description: Adds text alongside a part generated from the journal. Business unit only. After the minutes are confirmed, this starts the next version.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -7493,28 +7496,28 @@ components:
           properties:
             do: { type: string, enum: [write-minutes] }
             part: { type: string, maxLength: 200 }
-            text: { type: string, maxLength: 20000, description: "All that is to stand there; absent: nothing." }
-            seen: { type: string, maxLength: 200, description: "`mark` of the part as it was read. Where a colleague has written since, nothing is recorded, and the answer is 412." }
+            text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
+            seen: { type: string, maxLength: 200, description: "The `mark` last read for the part. If a colleague has since changed the part, nothing is recorded and the response is 412." }
     SendMinutes:
-      description: Send them to be confirmed. For the business unit.
+      description: Sends the minutes for confirmation. Business unit only.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do]
           properties:
             do: { type: string, enum: [send-minutes] }
-            chair: { type: string, minLength: 1, maxLength: 80, description: "One of `chairs`; absent: the first." }
+            chair: { type: string, minLength: 1, maxLength: 80, description: "One of `chairs`. Defaults to the first." }
     ConfirmMinutes:
-      description: Confirm them. For whoever they were sent to.
+      description: Confirms the minutes. For the person they were sent to.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, place]
           properties:
             do: { type: string, enum: [confirm-minutes] }
-            place: { type: integer, format: int64, minimum: 1, description: "`place` of `sent`, as it was read." }
+            place: { type: integer, format: int64, minimum: 1, description: "The `place` last read from `sent`." }
     ReturnMinutes:
-      description: Send them back to be changed. For whoever they were sent to.
+      description: Returns the minutes for changes. For the person they were sent to.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -7538,7 +7541,7 @@ components:
         bodyName: { type: string }
         meeting: { type: string }
         startsAt: { $ref: "#/components/schemas/When" }
-        back: { type: boolean, description: "Whether they came back to be changed, and do not wait to be confirmed." }
+        back: { type: boolean, description: "True if the minutes were returned for changes, false if they await confirmation." }
     Minutes:
       type: object
       required: [body, bodyName, meeting, startsAt, version, confirmed, state, parts, leftOut, writes, confirms, chairs]
@@ -7548,26 +7551,26 @@ components:
         bodyName: { type: string }
         meeting: { type: string }
         startsAt: { $ref: "#/components/schemas/When" }
-        version: { type: integer, description: 0 while there are none for the signed-in person. }
-        confirmed: { type: integer, description: How many versions were confirmed. }
+        version: { type: integer, description: "0 if no minutes are available to the caller yet." }
+        confirmed: { type: integer, description: The number of confirmed versions. }
         state: { type: string, enum: [none, draft, sent, confirmed] }
         sent: { $ref: "#/components/schemas/MinutesSending" }
-        back: { type: string, description: Why they came back. }
+        back: { type: string, description: The reason why the minutes were returned. }
         parts: { type: array, items: { $ref: "#/components/schemas/MinutesPart" } }
-        leftOut: { type: integer, description: "How many items are left out, since their cases do not open for the signed-in person." }
-        writes: { type: boolean, description: Whether the signed-in person may write in them. }
-        confirms: { type: boolean, description: Whether they wait for the signed-in person. }
-        chairs: { type: array, description: To whom they may be sent., items: { $ref: "#/components/schemas/MinutesConfirmer" } }
+        leftOut: { type: integer, description: "The number of items omitted because the caller cannot access their cases." }
+        writes: { type: boolean, description: Whether the caller may edit the minutes. }
+        confirms: { type: boolean, description: Whether the minutes await the caller's confirmation. }
+        chairs: { type: array, description: The people that the minutes can be sent to., items: { $ref: "#/components/schemas/MinutesConfirmer" } }
     MinutesSending:
       type: object
       required: [place, at, chair]
       additionalProperties: false
       properties:
-        place: { type: integer, format: int64, description: The entry of the body that sent them. }
+        place: { type: integer, format: int64, description: The sequence number of the entry in the body's journal that sent the minutes. }
         at: { type: string, format: date-time }
-        chair: { type: string, description: The name of whoever confirms them. }
+        chair: { type: string, description: The name of the person who confirms the minutes. }
         confirmed: { type: string, format: date-time }
-        hash: { type: string, description: "Of that entry, once they were confirmed, in hex." }
+        hash: { type: string, description: "The hex hash of that entry, once the minutes are confirmed." }
     MinutesConfirmer:
       type: object
       required: [person, name]
@@ -7580,12 +7583,12 @@ components:
       required: [part, title, says, now, text, mark]
       additionalProperties: false
       properties:
-        part: { type: string, description: "Its id; of an item of the agenda, that of the item." }
+        part: { type: string, description: "The part's id. For an agenda item, this is the item's id." }
         title: { type: string }
-        says: { type: array, description: "What the record says, as it was known when they were sent.", items: { $ref: "#/components/schemas/Passage" } }
-        now: { type: array, description: "What it says today, where that is something else.", items: { $ref: "#/components/schemas/Passage" } }
-        text: { type: string, description: What the business unit wrote besides. }
-        mark: { type: string, description: Of that text. }
+        says: { type: array, description: "The text generated from the journal when the minutes were sent.", items: { $ref: "#/components/schemas/Passage" } }
+        now: { type: array, description: "The text generated from the journal today, if different.", items: { $ref: "#/components/schemas/Passage" } }
+        text: { type: string, description: The text added by the business unit. }
+        mark: { type: string, description: The version marker of that text. }
     Expected:
       type: object
       required: [person, name, seats, deputies]
@@ -7594,9 +7597,9 @@ components:
         person: { type: string }
         name: { type: string }
         seats: { type: array, items: { type: string } }
-        comes: { type: boolean, description: "What they said; absent: nothing yet." }
-        deputy: { type: string, description: "Who comes in their place, by person." }
-        deputies: { type: array, items: { type: string }, description: "Who may, by person." }
+        comes: { type: boolean, description: "The person's reply. Absent if they have not replied." }
+        deputy: { type: string, description: "The person id of the deputy attending in their place." }
+        deputies: { type: array, items: { type: string }, description: "The person ids of their eligible deputies." }
     Meeting:
       type: object
       required: [body, bodyName, meeting, startsAt, mode, tag, present, left, items, agenda, seats, maySit, history, names, expected]
@@ -7610,20 +7613,20 @@ components:
         tag: { type: string }
         present: { type: array, items: { $ref: "#/components/schemas/Attendee" } }
         left: { type: array, items: { $ref: "#/components/schemas/Attendee" } }
-        chair: { type: string, description: "The person in the chair, if anybody is." }
+        chair: { type: string, description: "The person in the chair, if any." }
         items: { type: array, items: { $ref: "#/components/schemas/MeetingItem" } }
         agenda:
           type: array
-          description: "What the framework puts on its agenda, beside the cases."
+          description: "The agenda items that the framework requires in addition to cases."
           items: { $ref: "#/components/schemas/AgendaItem" }
         seats: { type: array, items: { $ref: "#/components/schemas/Seat" } }
         maySit: { type: array, items: { $ref: "#/components/schemas/Candidate" } }
         history: { type: array, items: { $ref: "#/components/schemas/Entry" } }
         names: { type: object, additionalProperties: { type: string } }
-        joiningLink: { type: string, description: "Where people join it online, for those who are expected or keep its meetings." }
+        joiningLink: { type: string, description: "The online joining link. Shown to expected attendees and users who administer the body's meetings." }
         expected:
           type: array
-          description: "Who is expected, and what each has said. Of those who do not keep the meetings of the body themselves alone."
+          description: "The expected attendees and their replies. Users who do not administer the body's meetings see only themselves."
           items: { $ref: "#/components/schemas/Expected" }
     Attendee:
       type: object
@@ -7648,15 +7651,15 @@ components:
         step: { type: string }
         stepName: { type: string }
         quorum: { $ref: "#/components/schemas/Quorum" }
-        chair: { type: string, description: "Who chairs it, in words." }
-        mayChair: { type: array, items: { type: string }, description: "Who of those taking part may chair it, by person." }
+        chair: { type: string, description: "A description of who chairs the item." }
+        mayChair: { type: array, items: { type: string }, description: "The person ids of the participants who may chair the item." }
         underChair:
-          description: What stands against deciding it under the person in the chair.
+          description: The reasons why the item cannot be decided under the current chair.
           allOf: [{ $ref: "#/components/schemas/Reason" }]
         takingPart: { type: array, items: { $ref: "#/components/schemas/Attendee" } }
-        withdrawn: { type: integer, description: How many stand aside because of an interest. }
+        withdrawn: { type: integer, description: The number of people who withdraw because of an interest. }
         concluded: { type: string }
-        invited: { type: array, items: { type: string }, description: "Who is invited to it, by person." }
+        invited: { type: array, items: { type: string }, description: "The person ids of those invited to the item." }
     Quorum:
       type: object
       required: [state, says, needs, notCounted]
@@ -7694,8 +7697,8 @@ components:
         agency: { type: string }
         places: { type: integer }
         deputyAllowed: { type: boolean }
-        counts: { type: boolean, description: Whether it counts towards quorum. }
-        votes: { type: boolean, description: Whether it carries a vote. }
+        counts: { type: boolean, description: Whether the seat counts towards the quorum. }
+        votes: { type: boolean, description: Whether the seat has a vote. }
     Candidate:
       type: object
       required: [person, name, agency, seats, capacity]
@@ -7708,7 +7711,7 @@ components:
         capacity: { type: string }
 
     PeopleEntry:
-      description: One form for each thing that may be recorded about people, told apart by `do`.
+      description: An operation on people, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/NamePerson"
         - $ref: "#/components/schemas/InvitePerson"
@@ -7736,31 +7739,31 @@ components:
           withdraw-appointment: "#/components/schemas/WithdrawAppointment"
           erase: "#/components/schemas/Erase"
     NamePerson:
-      description: A person is known here from now on, or goes by another name.
+      description: Adds a person or changes their name.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, person, name]
           properties:
             do: { type: string, enum: [name-person] }
-            person: { type: string, minLength: 1, maxLength: 80, description: "What the sign-in calls them, which is `sub` of the token." }
+            person: { type: string, minLength: 1, maxLength: 80, description: "The person's id at the identity provider, which is the token's `sub`." }
             name: { type: string, maxLength: 200 }
-            address: { type: string, maxLength: 200, description: "Their work email address. Left out, it stays as it was." }
+            address: { type: string, maxLength: 200, description: "The person's work email address. If omitted, it is unchanged." }
     InvitePerson:
       description: |
-        Somebody who is not known here is invited by mail, with a link that works once and binds the account
-        that they sign in with. Once they have come in they hold what is said here, as with `appoint`. Where
-        the service sends no mail, `link` of the answer is to be handed over.
+        Emails a new person a single-use invitation link, which binds the account that they sign in with. On
+        accepting, they get the role given here, as with `appoint`. If the service sends no email, hand over `link`
+        from the response.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, address, name, agency, kind, from]
           properties:
             do: { type: string, enum: [invite-person] }
-            address: { type: string, maxLength: 200, description: Their work email address. Nobody else here has it. }
+            address: { type: string, maxLength: 200, description: "The person's work email address, which must be unique in the partnership." }
             name: { type: string, maxLength: 200 }
             telephone: { type: string, maxLength: 200 }
-            agency: { type: string, maxLength: 200, description: The agency they act for in it. }
+            agency: { type: string, maxLength: 200, description: The agency that the person acts for in this role. }
             kind: { $ref: "#/components/schemas/HoldingKind" }
             post: { type: string, maxLength: 200 }
             body: { type: string, maxLength: 200 }
@@ -7769,23 +7772,23 @@ components:
             until: { $ref: "#/components/schemas/GivenDay" }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     InviteAgain:
-      description: Somebody who has not come in gets another link, which ends the one before.
+      description: Issues a new link for a pending invitation and invalidates the previous one.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, person]
           properties:
             do: { type: string, enum: [invite-again] }
-            person: { type: string, minLength: 1, maxLength: 80, description: As `listPeople` names them. }
+            person: { type: string, minLength: 1, maxLength: 80, description: "The person's id, from `listPeople`." }
     WithdrawInvitation:
-      description: Somebody who has not come in is invited no longer, and what was appointed for them falls away.
+      description: Withdraws a pending invitation and its appointments.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
           required: [do, person]
           properties:
             do: { type: string, enum: [withdraw-invitation] }
-            person: { type: string, minLength: 1, maxLength: 80, description: As `listPeople` names them. }
+            person: { type: string, minLength: 1, maxLength: 80, description: "The person's id, from `listPeople`." }
     ConfirmAccount:
       description: |
         The business unit confirms that a waiting account belongs to the invited person. The account has their roles
@@ -7810,9 +7813,9 @@ components:
             request: { type: integer, format: int64, minimum: 1, description: From `accountsToConfirm` in `listPeople`. }
     SayHowToReach:
       description: |
-        How somebody is reached: everybody says it of themself, the business unit of all. What is left out is so
-        no more. `from` and `until` go with `coveredBy`. Whoever covers gets the mails of that time about cases that
-        open for them too.
+        Sets a person's contact details. Users set their own; the business unit can set anyone's. Omitted fields are
+        cleared. `from` and `until` apply to `coveredBy`. During that period, the covering person gets the emails
+        about cases that they can also access.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -7826,9 +7829,8 @@ components:
             until: { $ref: "#/components/schemas/GivenDay" }
     Appoint:
       description: |
-        A person is to hold something. `post` goes with `kind` `post`; `body` and `seat` with `seat`
-        and `deputy`. A first day that has passed is recorded as late; one to come has its effect then.
-        `until` is the last day, still held on it.
+        Appoints a person. Use `post` with `kind` `post`, and `body` and `seat` with `seat` or `deputy`. A past start
+        date is recorded as late; a future one takes effect on that date. `until` is the last day (inclusive).
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -7836,7 +7838,7 @@ components:
           properties:
             do: { type: string, enum: [appoint] }
             person: { type: string, minLength: 1, maxLength: 80 }
-            agency: { type: string, maxLength: 200, description: The agency they act for in it. }
+            agency: { type: string, maxLength: 200, description: The agency that the person acts for in this role. }
             kind: { $ref: "#/components/schemas/HoldingKind" }
             post: { type: string, maxLength: 200 }
             body: { type: string, maxLength: 200 }
@@ -7846,9 +7848,8 @@ components:
             answers: { $ref: "#/components/schemas/AnswerMap" }
     EndAppointment:
       description: |
-        An appointment ends. Without `until` it ends at once: from that moment the person may do
-        nothing more by it, whatever token they hold, though it counts for the day. With it, that is
-        the last day, still held on it.
+        Ends an appointment. Without `until`, its permissions end immediately, even with a valid token, although the
+        appointment still counts for that day. With `until`, that is the last day (inclusive).
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -7861,8 +7862,8 @@ components:
             reason: { type: string, maxLength: 20000 }
     WithdrawAppointment:
       description: |
-        Take back an appointment that should never have been made, or the end of one, by the place
-        of its entry. Nobody held what is withdrawn. Needs `If-Match`.
+        Withdraws a mistaken appointment, or the end of one, by the sequence number of its entry. A withdrawn
+        appointment is treated as never held. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -7882,49 +7883,49 @@ components:
       required: [day, tag, manages, people, vacancies, unheld, dueWithNobody]
       additionalProperties: false
       properties:
-        day: { type: string, format: date, description: The day they are told of. }
+        day: { type: string, format: date, description: The date that the response applies to. }
         tag: { type: string }
-        manages: { type: boolean, description: Whether the caller may add people and appoint. }
+        manages: { type: boolean, description: Whether the caller may add and appoint people. }
         people: { type: array, items: { $ref: "#/components/schemas/Person" } }
         vacancies: { type: array, items: { $ref: "#/components/schemas/Vacancy" } }
-        unheld: { type: array, items: { $ref: "#/components/schemas/UnheldPost" }, description: Posts that agencies lack where each is to have one. }
-        dueWithNobody: { type: array, items: { $ref: "#/components/schemas/DueWithNobody" }, description: "What is due now in the cases that open for the caller, and has nobody to do it." }
+        unheld: { type: array, items: { $ref: "#/components/schemas/UnheldPost" }, description: Posts that each agency must have and that are vacant. }
+        dueWithNobody: { type: array, items: { $ref: "#/components/schemas/DueWithNobody" }, description: "Tasks now due, in the cases that the caller can access, that no one is available to do." }
         link: { $ref: "#/components/schemas/HandedLink" }
     HandedLink:
       type: object
-      description: The link of whoever was just invited, where the service sends no mail. It is answered once.
+      description: The new invitation link, if the service sends no email. Returned only once.
       required: [address, until]
       additionalProperties: false
       properties:
-        address: { type: string, description: For the person alone. It works once. }
+        address: { type: string, description: "A single-use link, for the invited person only." }
         until: { type: string, format: date-time }
     DueWithNobody:
       type: object
-      description: Something due that nobody is there to do.
+      description: A task that is due and that no one is available to do.
       required: [reference, stepName, rule, owesName, dueBefore, says]
       additionalProperties: false
       properties:
-        reference: { type: string, description: The case. Empty for what comes round outside any. }
+        reference: { type: string, description: The case reference. Empty for a recurring task outside any case. }
         stepName: { type: string }
         rule: { type: string }
         owesName: { type: string }
-        dueBefore: { type: string, format: date-time, description: The first instant that is too late. }
-        says: { type: string, description: Why there is nobody. }
+        dueBefore: { type: string, format: date-time, description: The instant at which it becomes overdue. }
+        says: { type: string, description: The reason why no one is available. }
     Person:
       type: object
       required: [person, name, appointments]
       additionalProperties: false
       properties:
-        person: { type: string, description: "What the sign-in calls them. Until they have come in, an id of their own." }
+        person: { type: string, description: "The person's id at the identity provider, or a temporary id until they accept their invitation." }
         name: { type: string }
-        address: { type: string, description: "Their work email address, for whoever may add people." }
-        telephone: { type: string, description: "For whoever may add people, and for themself." }
+        address: { type: string, description: "The person's work email address. Shown to users who may add people." }
+        telephone: { type: string, description: "Shown to the person and to users who may add people." }
         cover: { $ref: "#/components/schemas/PersonCover" }
         invited: { $ref: "#/components/schemas/PersonInvitation" }
         appointments: { type: array, items: { $ref: "#/components/schemas/Appointment" } }
     PersonCover:
       type: object
-      description: Who covers for them, from the first to the last day.
+      description: The person who covers for them, with the first and last day.
       required: [person, from, until]
       additionalProperties: false
       properties:
@@ -7933,12 +7934,12 @@ components:
         until: { type: string, format: date }
     PersonInvitation:
       type: object
-      description: "They were invited and have not come in, so they hold nothing. For whoever may add people."
+      description: "A pending invitation. The person has no roles until they accept. Shown to users who may add people."
       required: [since, until, accountsToConfirm]
       additionalProperties: false
       properties:
         since: { type: string, format: date-time }
-        until: { type: string, format: date-time, description: When their link ends. }
+        until: { type: string, format: date-time, description: When the link expires. }
         accountsToConfirm: { type: array, items: { $ref: "#/components/schemas/AccountToConfirm" }, description: Oldest first. }
     AccountToConfirm:
       type: object
@@ -7958,19 +7959,19 @@ components:
       additionalProperties: false
       properties:
         appointment: { type: string }
-        place: { type: integer, format: int64, description: Of the entry that made it. }
+        place: { type: integer, format: int64, description: The sequence number of the entry that made the appointment. }
         kind: { $ref: "#/components/schemas/HoldingKind" }
         agency: { type: string }
         post: { type: string }
         body: { type: string }
         seat: { type: string }
-        says: { type: string, description: "What is held, in words." }
+        says: { type: string, description: "The role, as text." }
         from: { type: string, format: date }
-        until: { type: string, format: date, description: "The last day, still held on it." }
-        left: { type: string, format: date-time, description: From when it gave nothing more on its last day. }
+        until: { type: string, format: date, description: "The last day (inclusive)." }
+        left: { type: string, format: date-time, description: The time on its last day at which the appointment stopped granting permissions. }
         state: { type: string, enum: [planned, held, ended] }
         because: { $ref: "#/components/schemas/EndedBecause" }
-        endPlace: { type: integer, format: int64, description: Of the entry that ended it early. }
+        endPlace: { type: integer, format: int64, description: The sequence number of the entry that ended the appointment early. }
     Vacancy:
       type: object
       required: [body, seat, kind, places, says]
@@ -8001,7 +8002,7 @@ components:
 
     Problem:
       type: object
-      description: A problem as RFC 9457 has it, with every reason.
+      description: RFC 9457 problem details, with all reasons.
       required: [type, title, status, detail, reasons]
       properties:
         type: { type: string, format: uri-reference, example: /api/problems/refused }
@@ -8009,7 +8010,7 @@ components:
         status: { type: integer }
         detail: { type: string }
         reasons: { type: array, items: { $ref: "#/components/schemas/Reason" } }
-        incident: { type: string, description: "The number under which a failure of this service was logged: the `X-Request-Id` of the answer." }
+        incident: { type: string, description: "The incident number under which an internal error was logged. It is the response's `X-Request-Id`." }
     CaseChangedProblem:
       allOf:
         - $ref: "#/components/schemas/Problem"
@@ -8043,11 +8044,11 @@ components:
       required: [says, kind]
       additionalProperties: false
       properties:
-        says: { type: string, description: "What is wrong, in words." }
+        says: { type: string, description: "The error message." }
         kind: { type: string, enum: [rule, authority, integrity, input, stale] }
         remedy: { type: string, description: What to do next. }
         rule: { $ref: "#/components/schemas/Rule" }
-        field: { type: string, description: The field of the request it speaks of. }
+        field: { type: string, description: The request field that the reason concerns. }
     Rule:
       type: object
       required: [id, says, level, cites]
@@ -8057,11 +8058,11 @@ components:
         says: { type: string }
         level: { type: string, enum: [refuse, refuse-unless-reason, warn, remind, inform] }
         cites: { $ref: "#/components/schemas/Citation" }
-        assumed: { type: string, description: "The reading taken where the document is unclear, for the partnership to confirm." }
+        assumed: { type: string, description: "The interpretation used where the document is unclear, for the partnership to confirm." }
         setAsideBy:
           type: array
           minItems: 1
-          description: The posts whose holders alone may go past it with a reason. Left out where whoever acts may.
+          description: The posts whose holders may override the rule with a reason. Absent if the acting user may.
           items: { type: string }
     Citation:
       type: object
