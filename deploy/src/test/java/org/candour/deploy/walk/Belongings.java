@@ -96,6 +96,11 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     post(unit, meeting + "/entries", story.arrival());
     Map<String, String> all = values(unit, story, aCase, meeting);
     all.put("mark", mark);
+    all.put("names", mark); // of a subject access request
+    all.put("id", "case:" + last(aCase));
+    all.put("progress", "false");
+    all.put("redact", "Sam Reed");
+    all.put("items", "no-such-item"); // to erase
     all.put("declarations", story.declares().isEmpty() ? none() : story.declares());
     all.putAll(
         new Involved(cast, base, last(aCase), mark)

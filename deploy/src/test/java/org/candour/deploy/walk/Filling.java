@@ -214,6 +214,12 @@ final class Filling {
   }
 
   private Optional<PageForm> form(Asked asked) {
+    if (asked.template().endsWith("/subject-access/bundle")) {
+      return homeForms.stream()
+          .filter(form -> form.action().endsWith("/subject-access"))
+          .findFirst()
+          .map(Filling::lastStepOf);
+    }
     return Stream.of(homeForms, otherForms)
         .flatMap(
             forms ->
@@ -221,6 +227,15 @@ final class Filling {
                     .filter(form -> isFor(asked, form))
                     .sorted(Comparator.comparing(PageForm::own).reversed()))
         .findFirst();
+  }
+
+  /** The form that downloads a bundle is shown only after three others have been sent. */
+  private static PageForm lastStepOf(PageForm search) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(search.fields());
+    fields.removeIf(field -> field.getKey().startsWith("born"));
+    fields.add(Map.entry("include:" + search.from().of("", "id"), "whole"));
+    fields.add(Map.entry("copy", "full"));
+    return new PageForm(search.action() + "/bundle", fields, search.from(), false);
   }
 
   /** A route that takes a form, with the form of the page that leads to it. */

@@ -27,6 +27,8 @@ enum Kind {
           Map.entry("draft", OWN),
           Map.entry("callback", OWN),
           Map.entry("file", OWN),
+          Map.entry("names", OWN),
+          Map.entry("id", OWN),
           Map.entry("person", PERSON),
           Map.entry("who", PERSON),
           Map.entry("manager", PERSON),
