@@ -116,6 +116,11 @@
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>
+    <!-- the crawls load the page controllers to list their routes -->
+    <dependency>
+      <groupId>jakarta.mvc</groupId>
+      <artifactId>jakarta.mvc-api</artifactId>
+    </dependency>
     <!-- opening and demonstration run inside the server, from the war's own classes -->
     <dependency>
       <groupId>org.eclipse.microprofile</groupId>

@@ -207,7 +207,7 @@ final class Walk {
   private boolean isTried(Asked asked, String name) {
     if (name.equals("names") && asked.template().endsWith("bundle")) {
       return false; // two bundles differ by the time they were made; the search takes the same
-                    // names
+      // names
     }
     boolean sharedFilter = name.equals("kept") && !asked.template().endsWith("/facts");
     return thorough || (Kind.of(name) != Kind.OF_FRAMEWORK && !sharedFilter);

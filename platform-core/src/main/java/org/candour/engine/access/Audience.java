@@ -26,7 +26,7 @@ public enum Audience {
   AMENDED_ENTRY,
   /** Everyone with access to the case. The reason given is for full readers. */
   CASE_STATUS,
-  /** Those who manage conflicts of interest. Full readers see the entry without the reason. */
+  /** The business unit. Full readers see the entry without the reason. */
   CONFLICT_MANAGERS,
   /** Those who answer access requests. Full readers see the entry without the reason. */
   ACCESS_MANAGERS,

@@ -61,10 +61,6 @@ final class CaseReader {
         || (review.equals(ReviewType.OF_CASE) ? !reviews.isEmpty() : reviews.contains(review));
   }
 
-  boolean managesConflicts() {
-    return reads(ReviewType.OF_CASE) && manager().filter(AccessManager::declares).isPresent();
-  }
-
   boolean managesAccess() {
     return manager().filter(AccessManager::answers).isPresent();
   }

@@ -106,9 +106,10 @@ final class EntryFilter {
       case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));
       case AMENDED_ENTRY -> amendment(event);
       case CASE_STATUS -> reads ? Disclosure.WHOLE : Disclosure.REDACTED;
-      case CONFLICT_MANAGERS -> reasonFor(reader.managesConflicts(), reads, event);
+
       case ACCESS_MANAGERS -> reasonFor(reader.managesAccess(), reads, event);
-      case RETENTION_MANAGERS -> reasonFor(reader.inBusinessUnit(), reads, event);
+      case CONFLICT_MANAGERS, RETENTION_MANAGERS ->
+          reasonFor(reader.inBusinessUnit(), reads, event);
       case AUDITORS -> reasonFor(reader.audits(), reads, event);
       case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
     };
