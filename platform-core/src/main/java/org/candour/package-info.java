@@ -1,4 +1,4 @@
-/** The root of the house; it holds no type of its own. Imports nothing. */
+/** Root package. It declares no types and has no dependencies. */
 @NullMarked
 package org.candour;
 

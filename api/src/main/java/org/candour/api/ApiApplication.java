@@ -77,8 +77,10 @@ import org.candour.edge.AskedFor;
 import org.eclipse.microprofile.auth.LoginConfig;
 
 /**
- * The programming interface at {@code /api}. Its classes are listed, since two applications share
- * one war: unlisted, every resource of one would answer in the other.
+ * The JAX-RS application for the REST API at {@code /api}.
+ *
+ * <p>Classes are listed explicitly because two applications share one WAR, and scanning would
+ * expose each one's resources in the other.
  */
 @ApplicationScoped
 @ApplicationPath("/api")
@@ -162,8 +164,8 @@ public class ApiApplication extends Application {
   }
 
   /**
-   * An address is answered as a path: in full it would repeat the {@code Host} that the request
-   * claims. The server's own description in WADL is off: this interface has one of its own.
+   * Keeps {@code Location} headers relative, so that they do not echo the untrusted {@code Host}
+   * header, and disables WADL because the API has an OpenAPI specification.
    */
   @Override
   public Map<String, Object> getProperties() {

@@ -7,11 +7,11 @@ import org.candour.api.edge.OpenToAll;
 import org.candour.config.PublishedSchema;
 import org.candour.config.ReferencePage;
 
-/** The language that frameworks are written in, for editors and for people. */
+/** Publishes the definition of the framework language, for authors and editing tools. */
 @Path("language")
 @OpenToAll
 public class LanguageResource {
-  /** Every key with what it takes, in Markdown. */
+  /** Returns the Markdown reference of all keys and their allowed values. */
   @GET
   @Path("reference")
   @Produces("text/markdown;charset=UTF-8")
@@ -19,7 +19,7 @@ public class LanguageResource {
     return ReferencePage.markdown();
   }
 
-  /** The same as a JSON Schema, which an editor can check a framework by. */
+  /** Returns the JSON Schema with which an editor can validate a framework. */
   @GET
   @Path("schema")
   @Produces("application/schema+json;charset=UTF-8")

@@ -9,11 +9,11 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.candour.api.edge.OpenToAll;
 
-/** The description of this interface in OpenAPI, for people and for generators of clients. */
+/** Serves the OpenAPI specification of the REST API. */
 @Path("openapi")
 @OpenToAll
 public class OpenApiResource {
-  /** The document, in YAML. */
+  /** Returns the specification as YAML. */
   @GET
   @Produces("application/yaml")
   public byte[] document() {

@@ -11,12 +11,12 @@ import org.candour.api.problem.ProblemType;
 import org.candour.api.problem.Stopped;
 
 /**
- * What each kind of problem means, as a short text: the address that a problem names as its type.
+ * Serves a short explanation of each problem type, at the URL given in a problem response's {@code
+ * type}.
  */
 @Path("problems")
 @OpenToAll
 public class ProblemsResource {
-  /** One kind of problem. */
   @GET
   @Path("{problem}")
   @Produces(MediaType.TEXT_PLAIN + ";charset=UTF-8")

@@ -1,4 +1,4 @@
-/** The programming interface under /api. Imports tenant-config and the platform core. */
+/** The REST API under {@code /api}. May depend on framework configuration and the platform core. */
 @NullMarked
 package org.candour.api;
 

@@ -12,18 +12,20 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 
-/** The description as data: its schemas judge what is sent and answered. */
+/** The parsed OpenAPI specification, for validating requests and responses against its schemas. */
 public final class Description {
   private static final JsonNode DOCUMENT = load("/META-INF/openapi.yaml");
 
   private Description() {}
 
-  /** The whole document. */
   static JsonNode read() {
     return DOCUMENT;
   }
 
-  /** What is wrong with this JSON by the schema of this name; empty when nothing is. */
+  /**
+   * Validates JSON against the named schema and returns the errors, or an empty list if it is
+   * valid.
+   */
   public static List<String> wrongWith(String schema, JsonNode json) {
     JsonNode root =
         new com.fasterxml.jackson.databind.ObjectMapper()
@@ -36,7 +38,7 @@ public final class Description {
     return judge.validate(json).stream().map(ValidationMessage::getMessage).sorted().toList();
   }
 
-  /** A description in the class path. */
+  /** Loads a specification from the class path. */
   static JsonNode load(String name) {
     try (InputStream yaml = Objects.requireNonNull(Description.class.getResourceAsStream(name))) {
       return new YAMLMapper().readTree(yaml);

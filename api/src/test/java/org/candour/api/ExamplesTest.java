@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("The examples of the description fit its schemas")
+@DisplayName("The examples in the OpenAPI specification match its schemas")
 class ExamplesTest {
   record Example(String schema, JsonNode value) {}
 

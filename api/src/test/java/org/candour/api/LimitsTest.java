@@ -35,15 +35,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent is judged by the code that reads it, and its limits by the description. */
-@DisplayName("The description says how long what is sent may be, and in which years it may lie")
+/**
+ * Requests are validated by their parsers. This verifies that the OpenAPI specification documents
+ * the same limits.
+ */
+@DisplayName("The OpenAPI specification documents the length and year limits of request fields")
 class LimitsTest {
   private static final Framework ANY = Catalogue.all().values().iterator().next();
   private static final JsonNodeFactory MAKE = JsonNodeFactory.instance;
   private static final JsonNode SCHEMAS = Description.read().at("/components/schemas");
   private static final Pattern AT_MOST = Pattern.compile("at most (\\d+)( characters)?\\.");
 
-  /** Everything that is sent as JSON, by its schema, and who reads it. */
+  /** Every JSON request, by schema name, with its parser. */
   private static final Map<String, BiConsumer<Form, Framework>> SENT =
       new TreeMap<>(
           Map.of(
@@ -66,14 +69,14 @@ class LimitsTest {
               "PeopleEntry",
               (form, any) -> PeopleForms.read(form, any, false)));
 
-  /** A schema of one form, and who reads it. */
+  /** A request schema and its parser. */
   record One(String schema, BiConsumer<Form, Framework> reader) {
     @Override
     public String toString() {
       return schema;
     }
 
-    /** What is wrong with these fields, by field. */
+    /** Returns the validation errors for this request, by field. */
     Map<String, Reason> faults(ObjectNode sent) {
       Form form = Form.of(sent);
       reader.accept(form, ANY);
@@ -118,7 +121,10 @@ class LimitsTest {
     assertEquals(described, refused(form));
   }
 
-  /** How much the code that reads it takes, by field: everything is longer than that. */
+  /**
+   * Returns the parser's length limit for each field, found by sending values that are all too
+   * long.
+   */
   private static Map<String, Integer> refused(One form) {
     Map<String, Integer> limits = new TreeMap<>();
     String much = "x".repeat(Form.LONGEST + 1);
@@ -184,7 +190,7 @@ class LimitsTest {
         .forEach((field, s) -> assertFalse(s.path("$ref").asText().endsWith("/When"), field));
   }
 
-  // --- the description ---
+  // --- the specification ---
 
   private static String name(String ref) {
     return ref.substring(ref.lastIndexOf('/') + 1);
@@ -194,7 +200,7 @@ class LimitsTest {
     return schema.has("$ref") ? SCHEMAS.path(name(schema.path("$ref").asText())) : schema;
   }
 
-  /** The fields that hold a day or a time, and as what. */
+  /** Returns the date and time fields with their types. */
   private static Map<String, String> dates(String schema) {
     Map<String, String> dates = new TreeMap<>();
     properties(schema)
@@ -208,7 +214,7 @@ class LimitsTest {
     return dates;
   }
 
-  /** A text that is free: no code, no day and no time. */
+  /** Returns the schema if it is free text rather than a code, date or time. */
   private static Optional<JsonNode> text(JsonNode schema) {
     boolean date = name(schema.path("$ref").asText()).startsWith("Given");
     return Optional.of(followed(schema))
@@ -219,7 +225,7 @@ class LimitsTest {
     return schema.at("/items/type").asText().equals("string");
   }
 
-  /** Every field of a schema, those of what a list holds as of its first. */
+  /** Returns every field of a schema. Fields of list items are given as those of the first item. */
   private static Map<String, JsonNode> properties(String schema) {
     Map<String, JsonNode> all = new LinkedHashMap<>();
     collect("", SCHEMAS.path(schema), all);
@@ -241,9 +247,9 @@ class LimitsTest {
             });
   }
 
-  // --- what is sent ---
+  // --- requests ---
 
-  /** A form filled in, once for every code that a field of it may hold. */
+  /** Builds a filled-in request for every code that one of its fields may have. */
   private static List<ObjectNode> all(String schema, Function<JsonNode, JsonNode> filling) {
     ObjectNode first = filledIn("", schema, filling);
     List<ObjectNode> all = new ArrayList<>(List.of(first));

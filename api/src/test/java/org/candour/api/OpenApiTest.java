@@ -27,7 +27,7 @@ import org.candour.api.problem.ProblemType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The description of the interface")
+@DisplayName("The OpenAPI specification")
 class OpenApiTest {
   private static final SwaggerParseResult PARSED = parse();
 
@@ -82,7 +82,7 @@ class OpenApiTest {
         operations()
             .flatMap(o -> o.getResponses().keySet().stream())
             .collect(Collectors.toCollection(TreeSet::new));
-    Set<Integer> anywhere = Set.of(405, 406, 500, 503); // these may be met at every address
+    Set<Integer> anywhere = Set.of(405, 406, 500, 503); // any endpoint may return these
     assertEquals(
         List.of(),
         Arrays.stream(ProblemType.values())
@@ -98,7 +98,7 @@ class OpenApiTest {
         .flatMap(List::stream);
   }
 
-  /** Method, path with its parameters, and the parameters of the query. */
+  /** Returns each documented operation as its method, path template and query parameters. */
   private static Set<String> ofDocument() {
     Set<String> all = new TreeSet<>();
     document()

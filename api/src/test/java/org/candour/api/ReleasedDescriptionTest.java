@@ -15,10 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs were written against it, so what it has stays, and it never changes itself. */
+/**
+ * API clients were written against the released specification, so nothing in it may be removed and
+ * the file itself never changes.
+ */
 @DisplayName("Each released description")
 class ReleasedDescriptionTest {
-  /** What is said to people, not to programs. */
+  /** Keys that are documentation for people and mean nothing to API clients. */
   private static final Set<String> WORDS = Set.of("description", "summary", "example", "examples");
 
   private static final Set<String> TODAY = parts(Description.read());
@@ -85,7 +88,7 @@ class ReleasedDescriptionTest {
     }
   }
 
-  /** Every place in the document, and every text that means something to a program. */
+  /** Returns every path in the document and every value that matters to an API client. */
   private static Set<String> parts(JsonNode document) {
     Set<String> parts = new TreeSet<>();
     add(document.path("paths"), "/paths", parts);

@@ -126,7 +126,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("The schemas of the description follow what is answered")
+@DisplayName("The OpenAPI schemas match the responses")
 class SchemaTest {
   private static final JsonNode SCHEMAS = Description.read().at("/components/schemas");
 

@@ -16,22 +16,23 @@ import org.candour.deploy.settings.Home;
 import org.candour.deploy.settings.Settings;
 
 /**
- * {@code java -jar candour.jar backup DIR} writes all that the service has into a new folder,
- * beside the running service; {@code restore DIR} takes it into an empty home or database. They end
- * with 0 when that was done, with 1 when it was and the record is not as it was written, and with 2
- * when not.
+ * The backup and restore commands. {@code java -jar candour.jar backup DIR} writes all data to a
+ * new directory and can run while the service is up; {@code restore DIR} loads it into an empty
+ * data directory or database.
+ *
+ * <p>Exit codes: 0 on success, 1 if completed but the audit trail is not intact, 2 on failure.
  */
 final class BackupCommand {
   static final String BACKUP = "backup";
   static final String RESTORE = "restore";
 
-  /** In place of the folder for the keys. */
+  /** Given instead of the keys directory to omit the keys. */
   static final String NO_KEYS = "no-keys";
 
-  /** Last, after {@code restore}: for the release that the backup was made with. */
+  /** Optional last argument of {@code restore}: restores for the release that made the backup. */
   static final String AS_IT_WAS = "as-it-was";
 
-  /** The class that does it, among the application's own libraries. */
+  /** The class implementing each command, loaded from the application's libraries. */
   static final Map<String, String> WORK =
       Map.of(
           BACKUP, "org.candour.persistence.whole.DatabaseBackup",
@@ -51,7 +52,7 @@ final class BackupCommand {
     this.arguments = back ? arguments.subList(0, arguments.size() - 1) : arguments;
   }
 
-  /** Whether the first argument asks for one of the two. */
+  /** Returns whether the first argument is {@code backup} or {@code restore}. */
   static boolean asked(String... arguments) {
     return arguments.length > 0 && WORK.containsKey(arguments[0]);
   }
@@ -96,7 +97,7 @@ final class BackupCommand {
         return on(account.login(), folder);
       }
     }
-    // as it is: an earlier release's tables are not brought up to date by a backup
+    // no migration: a backup leaves an earlier release's schema unchanged
     try (Home home = Home.take(folder);
         EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home)) {
       return on(database.owner(), home.folder());

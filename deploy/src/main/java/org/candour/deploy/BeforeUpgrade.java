@@ -14,11 +14,11 @@ import org.candour.deploy.settings.Room;
 import org.candour.deploy.settings.Settings;
 
 /**
- * Saves the data as an earlier release left it, before this one changes its tables: there is no
- * other way back. Without room for that nothing is changed.
+ * Backs up an earlier release's data before the schema is migrated, because that is the only way to
+ * roll back. If the backup fails or fills the disk, nothing is changed.
  *
- * @param home where the copies are
- * @param kept how many of them; 0 for none
+ * @param home the data directory that holds the backups
+ * @param kept how many backups to retain; 0 disables them
  */
 record BeforeUpgrade(Settings settings, Path home, int kept) {
   static final String KEPT = "candour.backups.before-upgrade";
@@ -28,23 +28,26 @@ record BeforeUpgrade(Settings settings, Path home, int kept) {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
-  /** As it is set. A server of one's own is backed up by whoever runs it, unless this is set. */
+  /** Reads the settings. Off by default for an external database, which its operator backs up. */
   static BeforeUpgrade by(Settings settings, Path home) throws CannotStart {
     boolean own = settings.find("candour.db.url").isPresent();
     return new BeforeUpgrade(settings, home, settings.number(KEPT, own ? 0 : DEFAULT, 0, 99));
   }
 
-  /** What makes a backup, with the application's own libraries. */
+  /** Runs the backup using the application's libraries. */
   @FunctionalInterface
   interface Work {
-    /** 0 or 1 when there is one, 1 when the record in it is not as it was written. */
+    /**
+     * Returns the exit code: 0 on success, 1 if backed up but the audit trail is not intact, 2 on
+     * failure.
+     */
     String backUp(String... arguments) throws ReflectiveOperationException;
   }
 
   /**
-   * Saves it.
+   * Makes the backup and prunes older ones.
    *
-   * @param schema the version that the tables have
+   * @param schema the current schema version
    */
   void save(String schema, DatabaseLogin owner, Work work)
       throws CannotStart, ReflectiveOperationException, IOException {

@@ -9,9 +9,9 @@ import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Settings;
 
 /**
- * {@code java -jar candour.jar}: starts the database, brings the schema up to date, starts the
- * server with the application, and says where it is. When any of that fails the process ends with a
- * plain sentence and the code 1, and leaves nothing running.
+ * The entry point of {@code java -jar candour.jar}. Starts the database, migrates the schema,
+ * starts the application server and prints its URL. On failure it prints a plain message, stops
+ * everything it started and exits with code 1.
  */
 public final class Candour {
   private final Stopping stopping = new Stopping();
@@ -19,10 +19,9 @@ public final class Candour {
   private Candour() {}
 
   /**
-   * Starts the service; everything is a setting. With {@code verify} as the first argument it
-   * checks the record instead, with {@code export} or {@code import} it moves a partnership, with
-   * {@code backup} or {@code restore} all that there is, and with {@code policy} it looks at one
-   * that is kept in files.
+   * Starts the service, configured entirely by settings, or runs a command: {@code verify} checks
+   * the audit trail, {@code export} and {@code import} transfer a partnership, {@code backup} and
+   * {@code restore} handle all data, and {@code policy} works on a policy held in files.
    */
   public static void main(String[] arguments) {
     Misspelt.say(Settings.ofThisProcess());
@@ -60,11 +59,11 @@ public final class Candour {
 
   private void start(Settings settings) throws CannotStart {
     Instant begun = Instant.now();
-    // What a name leads to may move, as a database does. Java reads this at the first name it looks
-    // up, and never again.
+    // Short DNS cache, because a database's IP address can change. The JVM reads this only once, at
+    // the first lookup.
     Security.setProperty("networkaddress.cache.ttl", "5");
     Installation installation = Installation.ofThisJar();
-    DailyBackup.kept(settings); // refused before anything runs, if it cannot be
+    DailyBackup.kept(settings); // validates the setting before anything starts
     Listening listening = Listening.by(settings);
     Optional<Listening> metrics = Listening.ofMetrics(settings, listening);
     metrics.ifPresent(its -> its.forTheMetrics().forEach(System::setProperty));

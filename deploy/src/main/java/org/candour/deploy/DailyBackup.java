@@ -16,8 +16,8 @@ import org.candour.deploy.settings.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Backs the embedded database up each day, by the command that anybody can give, and keeps the last
- * few. It waits a while after a start, so that no start is slower for it.
+ * Background job that backs up the embedded database daily, by running the ordinary {@code backup}
+ * command, and retains the latest few. The first run is delayed so that it does not slow startup.
  */
 final class DailyBackup implements AutoCloseable {
   static final String KEPT = "candour.backups.kept";
@@ -46,13 +46,16 @@ final class DailyBackup implements AutoCloseable {
     this.kept = kept(settings);
   }
 
-  /** How many are kept; 0 for none, as for a database that the service does not start. */
+  /**
+   * Returns how many backups to retain. 0 disables them, and always applies to an external
+   * database.
+   */
   static int kept(Settings settings) throws CannotStart {
     int set = settings.number(KEPT, DEFAULT, 0, 999);
     return settings.find("candour.db.url").isPresent() ? 0 : set;
   }
 
-  /** From now on. */
+  /** Starts the schedule. */
   DailyBackup begin() {
     if (kept > 0) {
       var unused = clock.scheduleWithFixedDelay(this::look, MINUTES, MINUTES, TimeUnit.MINUTES);
@@ -60,7 +63,7 @@ final class DailyBackup implements AutoCloseable {
     return this;
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private void look() {
     try {
       today(LocalDate.now(ZoneId.systemDefault()));
@@ -71,7 +74,7 @@ final class DailyBackup implements AutoCloseable {
     }
   }
 
-  /** Makes that of a day unless it is there. What was cut off is made anew. */
+  /** Makes the day's backup unless a complete one exists. An incomplete one is replaced. */
   void today(LocalDate day) throws IOException, InterruptedException {
     Path folder = home.resolve("backups").resolve(day.toString());
     if (KeptBackups.isWhole(folder)) {

@@ -11,14 +11,13 @@ import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Settings;
 
 /**
- * Whether this is a demonstration: invented people, any of whom a visitor may sign in as, with
- * tokens that the service issues for itself and a key pair that lasts as long as the process. It is
- * one only while nothing real is near: with a database or an issuer named in the settings a
- * demonstration is refused.
+ * Decides whether the service runs in demo mode, in which any visitor can sign in as a demo user
+ * and the service issues its own tokens with a key pair generated at startup. Demo mode is refused
+ * if a real database or token issuer is configured.
  *
  * <p>The application reads {@code candour.demonstration} and, to issue tokens, {@code
- * candour.demonstration.signing-key}: an RSA key as PKCS #8 in Base64. What verifies them is set
- * under the names of MicroProfile JWT.
+ * candour.demonstration.signing-key} (an RSA key in Base64-encoded PKCS #8). Verification uses the
+ * standard MicroProfile JWT settings.
  */
 final class DemonstrationMode {
   static final String ISSUER = "candour-demonstration";
@@ -35,7 +34,7 @@ final class DemonstrationMode {
 
   private DemonstrationMode() {}
 
-  /** What the application has to know: that this is none, or the keys of one. */
+  /** Returns the application properties: the demo flag and, in demo mode, the generated keys. */
   static Map<String, String> forTheApplication(Settings settings) throws CannotStart {
     Optional<String> real =
         REAL.stream().filter(name -> settings.find(name).isPresent()).findFirst();
@@ -66,7 +65,7 @@ final class DemonstrationMode {
     return Map.of(NAME, "false");
   }
 
-  /** Pages have a sign-in when the service is known to it by name; then the rest is needed too. */
+  /** Requires the client ID, client secret and public URL once either OIDC credential is set. */
   private static void demandWholeSignIn(Settings settings) throws CannotStart {
     if (settings.find(CLIENT).isPresent()) {
       settings.require(SECRET, CLIENT);

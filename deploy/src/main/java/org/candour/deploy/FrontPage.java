@@ -9,8 +9,8 @@ import java.time.Duration;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * The page that shows whether the application is there. The server runs on, and lists the
- * application, even when that failed to start, so only a page of its own tells.
+ * Checks that the application started by requesting its sign-in page. The server keeps running and
+ * lists the application even after a failed deployment, so its own status is not enough.
  */
 final class FrontPage {
   private final URI address;
@@ -25,7 +25,7 @@ final class FrontPage {
     return address;
   }
 
-  /** Refuses a start after which the page is not there. */
+  /** Fails startup unless the page responds with 200. */
   void demand() throws CannotStart {
     int status = ask(address).statusCode();
     if (status != 200) {
@@ -34,7 +34,7 @@ final class FrontPage {
     }
   }
 
-  /** The invented people of a demonstration, one a line; empty where there are none. */
+  /** Returns the demo users, one per line, or an empty string outside demo mode. */
   String signIns() throws CannotStart {
     HttpResponse<String> answer = ask(people);
     return answer.statusCode() == 200 ? answer.body().strip() : "";

@@ -14,8 +14,8 @@ import org.candour.deploy.settings.SentSettings;
 import org.candour.deploy.settings.Settings;
 
 /**
- * All that must stand before the server starts: the home, the database with its schema, and what
- * the application has to know. Tests that bring a server of their own lay the same ground.
+ * Prepares everything needed before the application server starts: the data directory, the migrated
+ * database and the application's properties. Also used by tests that run their own server.
  */
 public final class Groundwork implements AutoCloseable {
   private final Home home;
@@ -34,7 +34,7 @@ public final class Groundwork implements AutoCloseable {
     this.forTheApplication = Map.copyOf(all);
   }
 
-  /** Lays it; what had been laid is taken up again when a later part fails. */
+  /** Runs the preparation, releasing what it has acquired if a later step fails. */
   public static Groundwork lay(Settings settings, Installation installation) throws CannotStart {
     Map<String, String> ahead = new HashMap<>(DemonstrationMode.forTheApplication(settings));
     ahead.putAll(MailSettings.forTheApplication(settings));
@@ -54,17 +54,17 @@ public final class Groundwork implements AutoCloseable {
     }
   }
 
-  /** System properties that the application reads as its MicroProfile Config. */
+  /** Returns the system properties that the application reads through MicroProfile Config. */
   public Map<String, String> forTheApplication() {
     return forTheApplication;
   }
 
-  /** The home that is held. */
+  /** Returns the locked data directory. */
   public Home home() {
     return home;
   }
 
-  /** Stops the database if it is the service's own, and lets go of the home. */
+  /** Stops the embedded database, if any, and unlocks the data directory. */
   @Override
   public void close() {
     storage.close();

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * Where the parts lie that were shipped together. Nothing is written there.
+ * The layout of the installed distribution, which is treated as read-only.
  *
- * @param folder the folder that holds {@code candour.jar}, {@code lib} and {@code mariadb}
+ * @param folder the directory containing {@code candour.jar}, {@code lib} and {@code mariadb}
  */
 public record Installation(Path folder) {
 
-  /** The installation that the running {@code candour.jar} is part of. */
+  /** Returns the installation containing the running {@code candour.jar}. */
   public static Installation ofThisJar() throws CannotStart {
     try {
       Path jar =
@@ -23,7 +23,7 @@ public record Installation(Path folder) {
     }
   }
 
-  /** The installation in a folder, if it is whole. */
+  /** Returns the installation in a directory, failing if its libraries are missing. */
   public static Installation in(Path folder) throws CannotStart {
     Installation installation = new Installation(folder.toAbsolutePath().normalize());
     if (!Files.isDirectory(installation.libraries())) {
@@ -35,22 +35,25 @@ public record Installation(Path folder) {
     return installation;
   }
 
-  /** The one web application, laid out as a folder. */
+  /** Returns the exploded web application. */
   Path application() {
     return folder.resolve("lib/candour");
   }
 
-  /** The application's own libraries, the migrations among them. */
+  /** Returns the application's library directory, which includes the migrations. */
   Path libraries() {
     return application().resolve("WEB-INF/lib");
   }
 
-  /** The database server's programs. */
+  /** Returns the directory of the bundled MariaDB binaries. */
   Path database() {
     return folder.resolve("mariadb");
   }
 
-  /** Data lives beside the installation, so that a newer one can take its place. */
+  /**
+   * Returns the default data directory, which is outside the installation so that an upgrade can
+   * replace it.
+   */
   Path defaultHome() {
     return folder.resolveSibling(".home");
   }

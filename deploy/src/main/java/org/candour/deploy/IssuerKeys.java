@@ -28,10 +28,11 @@ import org.candour.deploy.settings.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the issuer's keys to the server, at an address that only this computer reaches. Left to
- * itself the server waits without end for an issuer that hangs, and every request with a token
- * waits behind it. Here an answer comes within seconds, and while the issuer is away the keys that
- * it gave last go on.
+ * A caching proxy on the loopback interface for the token issuer's signing keys (JWKS).
+ *
+ * <p>The application server fetches keys with no timeout, so a hung issuer would block every
+ * request with a token. The proxy responds within seconds and serves the last known keys while the
+ * issuer is unavailable.
  */
 final class IssuerKeys implements AutoCloseable {
   static final String LOCATION = "mp.jwt.verify.publickey.location";
@@ -39,13 +40,13 @@ final class IssuerKeys implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(IssuerKeys.class.getName());
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** How long keys are kept of which the issuer does not say it. */
+  /** The default and maximum time for which keys are cached. */
   private static final Duration KEPT = Duration.ofMinutes(5);
 
-  /** After how long an issuer that was away is asked again. */
+  /** The delay before retrying an unavailable issuer. */
   private static final Duration AGAIN = Duration.ofSeconds(10);
 
-  /** For no longer do old keys hold: one of them may have been withdrawn meanwhile. */
+  /** The longest that stale keys are served, because one may have been revoked. */
   private static final Duration LAST = Duration.ofDays(1);
 
   private static final Pattern MAX_AGE = Pattern.compile("max-age=(\\d{1,9})");
@@ -58,12 +59,14 @@ final class IssuerKeys implements AutoCloseable {
   private @Nullable HttpClient client;
   private Optional<Keys> last = Optional.empty();
 
-  /** When the issuer is to be asked again, whether it answered or not. */
+  /** The earliest time of the next fetch, after either success or failure. */
   private Instant next = Instant.MIN;
 
   /**
-   * @param read when the issuer gave them
-   * @param kept for how long it is not to be asked again
+   * A cached key set.
+   *
+   * @param read when it was fetched
+   * @param kept how long it stays fresh
    */
   private record Keys(String text, Instant read, Duration kept) {}
 
@@ -75,7 +78,7 @@ final class IssuerKeys implements AutoCloseable {
     server.start();
   }
 
-  /** Nothing where the keys do not come over the network. */
+  /** Starts the proxy, or returns empty if the keys are not configured as an HTTP(S) URL. */
   static Optional<IssuerKeys> by(Settings settings) throws CannotStart {
     Optional<String> location = settings.find(LOCATION).filter(it -> it.matches("https?://.*"));
     if (location.isEmpty()) {
@@ -93,7 +96,7 @@ final class IssuerKeys implements AutoCloseable {
     }
   }
 
-  /** Where the server finds them. */
+  /** Returns the proxy's URL. */
   String location() {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/keys";
   }
@@ -113,7 +116,7 @@ final class IssuerKeys implements AutoCloseable {
     }
   }
 
-  /** Those who ask while the issuer is asked wait for the one answer, and none asks after it. */
+  /** Synchronised so that concurrent callers share one fetch. */
   private synchronized Optional<String> keys() {
     if (!Instant.now().isBefore(next)) {
       try {
@@ -136,7 +139,7 @@ final class IssuerKeys implements AutoCloseable {
     return Math.max(1, Duration.between(Instant.now(), next).toSeconds());
   }
 
-  /** The whole answer within the limit: a request's own limit ends where its body begins. */
+  /** Applies the timeout to the whole response. A request's own timeout does not cover the body. */
   private Keys fetch() throws IOException, InterruptedException {
     CompletableFuture<HttpResponse<String>> asked =
         client()
@@ -156,7 +159,7 @@ final class IssuerKeys implements AutoCloseable {
     }
   }
 
-  /** Made when it is first needed: by then the server has said whose certificates it trusts. */
+  /** Created lazily, after the application server has configured the trust store. */
   private HttpClient client() {
     HttpClient made = client;
     if (made == null) {

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The backups of one kind that the service makes by itself: folders whose names begin alike and go
- * on with the date.
+ * Applies retention to one kind of automatic backup: directories named with a common prefix and a
+ * date.
  *
- * @param in the folder that holds them
- * @param names the pattern of their names
+ * @param in the parent directory
+ * @param names a regular expression for their names
  */
 record KeptBackups(Path in, String names) {
 
-  /** One that was cut off has no manifest. */
+  /** Returns whether the backup completed. An interrupted one has no manifest. */
   static boolean isWhole(Path backup) {
     return Files.exists(backup.resolve("manifest.txt"));
   }
 
-  /** Keeps the newest ones, so many, and none that was cut off. */
+  /** Retains the newest {@code most} complete backups and deletes the rest. */
   void keep(int most) throws IOException {
     List<Path> all;
     try (Stream<Path> folders = Files.list(in)) {
@@ -43,7 +43,7 @@ record KeptBackups(Path in, String names) {
     if (!Files.exists(folder)) {
       return;
     }
-    // first what says that it is whole, so that half of one is never taken for a backup
+    // delete the manifest first, so that a partly deleted backup never looks complete
     Files.deleteIfExists(folder.resolve("manifest.txt"));
     List<Path> all;
     try (Stream<Path> files = Files.walk(folder)) {

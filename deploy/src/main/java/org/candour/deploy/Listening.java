@@ -13,8 +13,9 @@ import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Settings;
 
 /**
- * Where the service listens: on this computer only, unless {@code candour.address} names another of
- * its addresses ({@code 0.0.0.0} is all of them). Encryption is for the proxy in front of it.
+ * The IP address and port that the service binds to. Defaults to loopback unless {@code
+ * candour.address} names another address ({@code 0.0.0.0} for all). TLS is left to the reverse
+ * proxy.
  */
 record Listening(String address, int port) {
   private static final String THIS_COMPUTER = "127.0.0.1";
@@ -30,9 +31,9 @@ record Listening(String address, int port) {
   }
 
   /**
-   * Where the metrics are, if anywhere. Whoever reaches them reads them, so the public must not: on
-   * an address of their own network, and beside a proxy, since without one people reach this
-   * computer themselves.
+   * Returns the metrics address, if configured. Metrics are unauthenticated, so it must be
+   * loopback, or a private address when the service is behind a proxy; without a proxy, users reach
+   * this host directly.
    */
   static Optional<Listening> ofMetrics(Settings settings, Listening service) throws CannotStart {
     if (settings.find(METRICS + "address").isPresent()) {
@@ -61,7 +62,10 @@ record Listening(String address, int port) {
     return Optional.of(its);
   }
 
-  /** Only numbers are looked at: what a name leads to may change. */
+  /**
+   * Returns whether this is a loopback address or, behind a proxy, a private one. Host names are
+   * rejected because DNS can change.
+   */
   boolean isInside(boolean behindProxy) throws CannotStart {
     if (!address.matches("[0-9.]+|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*")) {
       return false;
@@ -75,12 +79,12 @@ record Listening(String address, int port) {
     }
   }
 
-  /** The address and port, as the application reads them. */
+  /** Returns the metrics address and port as application properties. */
   Map<String, String> forTheMetrics() {
     return Map.of(METRICS + "address", address, METRICS + "port", Integer.toString(port));
   }
 
-  /** An address inside the service, as reached from this computer. */
+  /** Returns the URL of a path as reached from this host. */
   URI at(String path) {
     return URI.create(
         "http://" + (address.equals("0.0.0.0") ? "127.0.0.1" : address) + ":" + port + path);
@@ -95,7 +99,7 @@ record Listening(String address, int port) {
     }
   }
 
-  /** Why it cannot listen there. */
+  /** Creates the startup error for a failed bind. */
   CannotStart taken(IOException why) {
     return taken(why, PORT);
   }

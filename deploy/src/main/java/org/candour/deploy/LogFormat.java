@@ -3,7 +3,7 @@ package org.candour.deploy;
 import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Settings;
 
-/** How the log is written: a line for people to read, or an object for programs. */
+/** The log format: plain text, or JSON for log processors. */
 enum LogFormat {
   TEXT(LogLine.class),
   JSON(LogObject.class);
@@ -29,7 +29,7 @@ enum LogFormat {
     };
   }
 
-  /** The class that the server's log is to be formatted by. */
+  /** Returns the class name of the log formatter. */
   String formatter() {
     return writer.getName();
   }

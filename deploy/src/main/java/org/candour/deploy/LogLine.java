@@ -3,7 +3,7 @@ package org.candour.deploy;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
 
-/** A record of the log as a line, and what failed below it. */
+/** Formats a log record as one line of text, followed by any stack trace. */
 public final class LogLine extends Formatter {
   @Override
   public String format(LogRecord said) {

@@ -6,7 +6,7 @@ import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
 import java.util.stream.Collectors;
 
-/** A record of the log as a JSON object in a line of its own. */
+/** Formats a log record as a single-line JSON object. */
 public final class LogObject extends Formatter {
   private static final int PRINTED = 0x20;
 
@@ -26,7 +26,7 @@ public final class LogObject extends Formatter {
         .collect(Collectors.joining(",", "{", "}\n"));
   }
 
-  /** The launcher has no library that writes JSON. */
+  /** Escapes by hand, because the launcher has no JSON library. */
   private static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     for (int at = 0; at < text.length(); at++) {

@@ -7,23 +7,23 @@ import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a record of the log says, and of which request. While one is answered, nothing is kept of
- * what a library says went wrong but where: it may quote what somebody wrote.
+ * The fields of a log record, with its request ID. During a request, library exceptions are logged
+ * with class and stack trace only, because their messages can quote user input.
  *
- * @param request empty behind the pages
- * @param fault empty, or lines that each end
+ * @param request the request ID; empty for background work
+ * @param fault the stack trace as newline-terminated lines, or empty
  */
 record Logged(String at, String level, String request, String from, String says, String fault) {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** So the application names the thread that answers a request. */
+  /** The prefix of the name that the application gives a request thread. */
   private static final String ANSWERS = "request ";
 
   private static final String OURS = "org.candour.";
 
-  /** More causes than that are a ring. */
+  /** The limit on cause depth, which guards against cycles. */
   private static final int DEEPEST = 20;
 
   static Logged of(LogRecord said, String message) {
@@ -53,7 +53,7 @@ record Logged(String at, String level, String request, String from, String says,
     return lines.toString();
   }
 
-  /** Some of ours say what the library said. */
+  /** Detects our own exceptions whose message includes that of their cause. */
   private static boolean repeats(Throwable one) {
     String cause = one.getCause() == null ? null : one.getCause().getMessage();
     return cause != null && String.valueOf(one.getMessage()).contains(cause);

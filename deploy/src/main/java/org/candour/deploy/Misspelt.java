@@ -11,18 +11,20 @@ import org.candour.deploy.settings.SettingNames;
 import org.candour.deploy.settings.Settings;
 
 /**
- * Finds a setting that was most likely misspelt. The application's own libraries know how near two
- * words are.
+ * Warns about unknown settings and suggests the likely intended name, using the spelling suggester
+ * in the application's libraries.
  */
 final class Misspelt {
   private static final String NEAREST = "org.candour.rule.Nearest";
 
-  /** It counts for nothing in how near two names are: every name has it. */
+  /** The common prefix, which is ignored when comparing names. */
   private static final String OURS = "candour.";
 
   private Misspelt() {}
 
-  /** Names each. Something else may be called so by somebody else, so the service goes on. */
+  /**
+   * Prints a warning for each. Startup continues, because the name may belong to other software.
+   */
   static void say(Settings settings) {
     for (String name : settings.unknown()) {
       System.err.println(
@@ -53,7 +55,7 @@ final class Misspelt {
                   .invoke(null, ours ? said.substring(OURS.length()) : said, known);
       return nearest.map(word -> (ours ? OURS : "") + word);
     } catch (IOException | ReflectiveOperationException | CannotStart e) {
-      return Optional.empty(); // it is named all the same
+      return Optional.empty(); // the warning is still printed, without a suggestion
     }
   }
 }

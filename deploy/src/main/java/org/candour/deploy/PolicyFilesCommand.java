@@ -11,8 +11,8 @@ import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Settings;
 
 /**
- * {@code java -jar candour.jar policy}: hands what was typed to those who know the language of
- * policies, among the application's own libraries.
+ * The {@code java -jar candour.jar policy} command. Delegates to the policy tooling in the
+ * application's libraries.
  */
 final class PolicyFilesCommand {
   static final String COMMAND = "policy";
@@ -31,7 +31,8 @@ final class PolicyFilesCommand {
         new URLClassLoader(
             SchemaUpdate.jars(Installation.ofThisJar().libraries()),
             ClassLoader.getPlatformClassLoader())) {
-      thread.setContextClassLoader(loader); // the calendars look for their parts there
+      thread.setContextClassLoader(
+          loader); // the calendars load their parts through the context class loader
       return (int)
           loader
               .loadClass(KNOWS)

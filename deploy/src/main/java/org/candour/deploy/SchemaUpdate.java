@@ -17,9 +17,9 @@ import org.candour.deploy.settings.FileSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the schema and the grants up to date before the server starts. The application's own
- * libraries do it, in a class loader of their own: the driver and the migrations are there, and
- * must not be seen twice by the server.
+ * Migrates the schema and updates grants before the server starts. The work runs in an isolated
+ * class loader over the application's libraries, so that the server does not see the JDBC driver
+ * and migrations twice.
  */
 final class SchemaUpdate {
   private static final String MIGRATIONS = "org.candour.persistence.Schema";
@@ -27,7 +27,7 @@ final class SchemaUpdate {
   private static final String DRIVER = "com.mysql.cj.jdbc.Driver";
   private static final String CLEANER = "com.mysql.cj.jdbc.AbandonedConnectionCleanupThread";
 
-  // Each step of a migration would be told to whoever starts the service; a failure still is.
+  // Silences Flyway's progress messages at startup. Failures are still logged.
   private static final Logger STEPS = Logger.getLogger("org.flywaydb");
 
   static {
@@ -37,10 +37,10 @@ final class SchemaUpdate {
   private SchemaUpdate() {}
 
   /**
-   * Saves what an earlier release left, migrates as the owner, grants to the runtime user, and says
-   * what is to be seen to.
+   * Backs up an earlier release's data, migrates as the schema owner, grants privileges to the
+   * runtime user and prints startup warnings.
    *
-   * @return the address with the options that the store needs of a connection
+   * @return the JDBC URL with the connection options that the store requires
    */
   static String bringUp(
       Path libraries, DatabaseLogin owner, DatabaseLogin runtime, BeforeUpgrade before)
@@ -53,7 +53,7 @@ final class SchemaUpdate {
       try {
         return bringUp(loader, owner, runtime, before);
       } catch (InvocationTargetException e) {
-        // asked while the loader is open: some messages need a class that was not loaded yet
+        // read the message while the loader is open, because it may need a class not yet loaded
         throw new CannotStart("The database's schema is not up to date: " + plain(e.getCause()), e);
       }
     } catch (IOException | ReflectiveOperationException e) {
@@ -66,7 +66,9 @@ final class SchemaUpdate {
   private static String bringUp(
       URLClassLoader loader, DatabaseLogin owner, DatabaseLogin runtime, BeforeUpgrade before)
       throws CannotStart, ReflectiveOperationException, IOException {
-    Class.forName(DRIVER, true, loader); // one that another loader registered is not seen by it
+    Class.forName(
+        DRIVER, true,
+        loader); // a driver registered by another class loader is not visible to this one
     Class<?> migrations = loader.loadClass(MIGRATIONS);
     String url = owner.url();
     String schema = String.valueOf(call(migrations, "behind", url, owner.user(), owner.password()));
@@ -93,9 +95,9 @@ final class SchemaUpdate {
   }
 
   /**
-   * Calls {@code run} of a class that works on the database by itself, without the service.
+   * Calls the static {@code run} method of a standalone database tool in an isolated class loader.
    *
-   * @return what it answered
+   * @return the tool's result
    */
   static String onDatabase(Path libraries, String type, String... arguments)
       throws ReflectiveOperationException, IOException {
@@ -104,7 +106,9 @@ final class SchemaUpdate {
     try (URLClassLoader loader =
         new URLClassLoader(jars(libraries), ClassLoader.getPlatformClassLoader())) {
       thread.setContextClassLoader(loader);
-      Class.forName(DRIVER, true, loader); // one that another loader registered is not seen by it
+      Class.forName(
+          DRIVER, true,
+          loader); // a driver registered by another class loader is not visible to this one
       String answered = String.valueOf(call(loader.loadClass(type), "run", arguments));
       call(loader.loadClass(CLEANER), "checkedShutdown");
       return answered;

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * Answers where the service will be, until all of it has started: that it is starting, and when to
- * come back. Whoever asks whether it is ready is told that it is not, and that it lives.
+ * A temporary HTTP server on the service's port during startup. Responds 503 with {@code
+ * Retry-After}; health checks report live but not ready.
  */
 final class StartingPage implements AutoCloseable {
   private static final int OK = 200;
@@ -69,7 +69,7 @@ final class StartingPage implements AutoCloseable {
     }
   }
 
-  /** Leaves the place to the server. */
+  /** Releases the port for the application server. */
   @Override
   public void close() {
     server.stop(0);

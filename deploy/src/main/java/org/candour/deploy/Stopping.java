@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** What has been started, stopped once and in the reverse order, however the process ends. */
+/** Closes started components once, in reverse order, when the process exits. */
 final class Stopping {
   private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
@@ -18,7 +18,7 @@ final class Stopping {
       try {
         part.close();
       } catch (Exception e) {
-        System.err.println("Not stopped in good order: " + e); // the next one must still be stopped
+        System.err.println("Not stopped in good order: " + e); // carry on stopping the rest
       }
     }
   }

@@ -8,8 +8,8 @@ import org.candour.deploy.settings.Home;
 import org.candour.deploy.settings.Settings;
 
 /**
- * The database the service works on, its schema up to date: the one that {@code candour.db.url}
- * names, or else one that the service starts for itself and stops with itself.
+ * The service's database with its schema migrated: the external one named by {@code
+ * candour.db.url}, or otherwise an embedded one that starts and stops with the service.
  */
 final class Storage implements AutoCloseable {
   private final DatabaseLogin owner;
@@ -28,7 +28,7 @@ final class Storage implements AutoCloseable {
         : embedded(settings, installation, home);
   }
 
-  /** What the application has to know to reach it, as the runtime user. */
+  /** Returns the runtime user's connection settings as application properties. */
   Map<String, String> forTheApplication() {
     return Map.of(
         "candour.jdbc.url", runtime.url(),
@@ -36,7 +36,10 @@ final class Storage implements AutoCloseable {
         "candour.jdbc.password", runtime.password());
   }
 
-  /** Who owns the tables: for what is done to a whole partnership, and never for the service. */
+  /**
+   * Returns the schema owner's login, for operations on a whole partnership. The running service
+   * never uses it.
+   */
   DatabaseLogin owner() {
     return owner;
   }
@@ -56,7 +59,7 @@ final class Storage implements AutoCloseable {
           bringUp(installation, database.owner(), database.runtime(), before),
           database::close);
     } catch (CannotStart | RuntimeException e) {
-      database.close(); // or it would outlive the start that failed
+      database.close(); // otherwise it would outlive the failed startup
       throw e;
     }
   }

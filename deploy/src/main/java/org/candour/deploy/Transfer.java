@@ -14,12 +14,12 @@ import org.candour.deploy.settings.Home;
 import org.candour.deploy.settings.Settings;
 
 /**
- * {@code java -jar candour.jar export PARTNERSHIP FILE} writes all that a partnership has into a
- * file, and {@code import FILE} takes it into another installation. They end with 0 when that was
- * done, and with 2 when not.
+ * The partnership transfer commands. {@code java -jar candour.jar export PARTNERSHIP FILE} writes
+ * all of a partnership's data to a file, and {@code import FILE} loads it into another
+ * installation. The exit code is 0 on success and 2 on failure.
  *
- * <p>Whoever may do this has the database anyway. So there is no page for it: an operator who signs
- * in has no way to a case.
+ * <p>They are available only on the command line, to those who already have database access, so
+ * that a signed-in operator has no route to case data.
  */
 final class Transfer {
   static final String EXPORT = "export";
@@ -39,7 +39,7 @@ final class Transfer {
     this.installation = installation;
   }
 
-  /** Whether the first argument asks for one of the two. */
+  /** Returns whether the first argument is {@code export} or {@code import}. */
   static boolean asked(String... arguments) {
     return arguments.length > 0 && WORK.containsKey(arguments[0]);
   }
@@ -66,7 +66,7 @@ final class Transfer {
       throws CannotStart, ReflectiveOperationException, IOException {
     Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
     if (exports && settings.find("candour.db.url").isPresent()) {
-      // beside the running service, which may be of another release: its tables stay as they are
+      // no migration: the service may be running, possibly on another release
       String url = "candour.db.url";
       return call(
           arguments,
@@ -82,7 +82,7 @@ final class Transfer {
     }
     try (Home home = Home.take(folder);
         Storage storage = Storage.open(settings, installation, home)) {
-      FileSettings.by(settings, home); // what is taken in is sealed by the key here
+      FileSettings.by(settings, home); // imported files are encrypted with this installation's key
       return call(arguments, storage.owner(), home.folder());
     }
   }

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A word behind the jar that is no command. Whoever typed it did not mean to start a service. */
+/**
+ * Detects command-line arguments that look like a mistyped command, so that they do not start the
+ * service by accident.
+ */
 final class UnknownCommand {
   static final int NOT_DONE = 2;
 
@@ -21,13 +24,13 @@ final class UnknownCommand {
 
   private UnknownCommand() {}
 
-  /** What to say to arguments that no command has taken; nothing where the service is to start. */
+  /** Returns the usage or error message, or empty if the service should start. */
   static Optional<String> in(List<String> arguments) {
     String first = arguments.isEmpty() ? "" : arguments.get(0);
     if (first.equals("--help") || first.equals("help")) {
       return Optional.of(USE);
     }
-    // a script may say a word such as "start", with flags: that has always started the service
+    // for compatibility, a single word such as "start", optionally with flags, starts the service
     boolean alone =
         arguments.stream().skip(1).findFirst().map(it -> it.startsWith("-")).orElse(true);
     if (first.startsWith("-") || (alone && !OF_A_POLICY.contains(first))) {

@@ -14,13 +14,12 @@ import org.candour.deploy.settings.Home;
 import org.candour.deploy.settings.Settings;
 
 /**
- * {@code java -jar candour.jar verify}: checks the record of every partnership, of those named, or
- * an exported file, and says what is not as it was written. It ends with 0 when everything holds, 1
- * when something does not, and 2 when it could not be checked.
+ * The {@code java -jar candour.jar verify} command. Checks the integrity of the audit trail of all
+ * partnerships, of those named, or of an exported file. The exit code is 0 if it is intact, 1 if
+ * not, and 2 if it could not be checked.
  *
- * <p>A database that is named by its settings is read as the runtime user, beside the running
- * service. The database that the service starts for itself is started for the check, so the service
- * must not run on the same home.
+ * <p>An external database is read as the runtime user, even while the service runs. The embedded
+ * database is started for the check, so the service must not be running on the same data directory.
  */
 final class Verification {
   static final String COMMAND = "verify";
@@ -36,7 +35,7 @@ final class Verification {
     this.installation = installation;
   }
 
-  /** What was checked, in words on the way, and how it ended. */
+  /** Runs the check, printing progress, and returns the exit code. */
   static int run(List<String> arguments, Settings settings) {
     try {
       Verification check = new Verification(settings, Installation.ofThisJar());
@@ -52,7 +51,7 @@ final class Verification {
   }
 
   private static boolean isFile(String argument) {
-    // no partnership's id has one of these in it
+    // none of these can occur in a partnership ID
     return argument.startsWith("--") || argument.contains(".") || argument.contains("/");
   }
 

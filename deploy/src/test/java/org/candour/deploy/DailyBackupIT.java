@@ -18,7 +18,7 @@ import org.candour.deploy.settings.Settings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Beside a running service, whose database is reached by its local socket. */
+/** Runs alongside a running service, connecting to its database through the local socket. */
 @DisplayName("The embedded database is backed up each day")
 class DailyBackupIT {
   private static final LocalDate MONDAY = LocalDate.of(2026, 1, 12);

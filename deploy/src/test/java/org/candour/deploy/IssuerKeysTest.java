@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The keys of the issuer")
 class IssuerKeysTest {
 
-  /** As the server asks for them, which lets one request with a token wait for the other. */
+  /** Requests the keys as the server does, where one authenticated request blocks the next. */
   @Test
   void are_not_waited_for_by_one_after_the_other_where_it_never_answered() throws Exception {
     try (ServerSocket hanging = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

@@ -18,7 +18,7 @@ import org.candour.deploy.settings.Settings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A record of the log")
+@DisplayName("A log record")
 class LogFormatTest {
   private static final String NAME = "Zerubbabel";
 
@@ -31,7 +31,7 @@ class LogFormatTest {
     return said;
   }
 
-  /** As the thread that answers a request. */
+  /** Formats the record as if on a thread that is handling a request. */
   private static String answering(Formatter format) {
     Thread thread = Thread.currentThread();
     String before = thread.getName();

@@ -8,10 +8,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A word behind the jar that is no command")
+@DisplayName("An unknown command-line command")
 class UnknownCommandTest {
   @Test
-  @DisplayName("starts no service, and is answered by the commands that there are")
+  @DisplayName("starts no service and lists the available commands")
   void misspelt() {
     String said = UnknownCommand.in(List.of("exprot", "kent", "kent.zip")).orElseThrow();
     assertTrue(said.startsWith("Nothing was done. There is no command “exprot”."), said);
@@ -19,7 +19,7 @@ class UnknownCommandTest {
   }
 
   @Test
-  @DisplayName("is answered by the whole line where only “policy” is missing")
+  @DisplayName("suggests the full command line if only “policy” is missing")
   void ofAPolicy() {
     assertEquals(
         Optional.of(
@@ -28,7 +28,7 @@ class UnknownCommandTest {
   }
 
   @Test
-  @DisplayName("is not there where the service is to start")
+  @DisplayName("is not reported when the service is to start")
   void none() {
     assertEquals(Optional.empty(), UnknownCommand.in(List.of()));
     assertEquals(Optional.empty(), UnknownCommand.in(List.of("start")));

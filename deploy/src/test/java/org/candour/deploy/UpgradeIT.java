@@ -28,8 +28,8 @@ import org.candour.deploy.settings.Settings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Without the server: a start lays this ground first. */
-@DisplayName("What an earlier release left")
+/** Runs without the application server, because startup performs this bootstrap first. */
+@DisplayName("The data of an earlier release")
 class UpgradeIT {
   private final Path folder = Path.of("target/it", "upgrade-" + UUID.randomUUID());
   private final Path home = folder.resolve("home");
@@ -81,7 +81,7 @@ class UpgradeIT {
     }
   }
 
-  /** By the command, as somebody types it who goes back. */
+  /** Restores with the command that an operator would use to roll back. */
   private void restore(Path home, Path saved, Path keys) throws Exception {
     Process process =
         new ProcessBuilder(
@@ -107,7 +107,7 @@ class UpgradeIT {
     }
   }
 
-  /** What is done on the database of a home, without bringing it up to date. */
+  /** Work on the database of a data directory, without migrating its schema. */
   @FunctionalInterface
   private interface Work {
     Map<String, String> with(DatabaseLogin owner) throws Exception;
@@ -120,7 +120,7 @@ class UpgradeIT {
     }
   }
 
-  /** A checksum of each table, and the version of all of them. */
+  /** Returns a checksum of each table and the schema version. */
   private static Map<String, String> contents(DatabaseLogin owner) throws SQLException {
     Map<String, String> contents = new TreeMap<>();
     Properties login = new Properties();
@@ -134,7 +134,7 @@ class UpgradeIT {
           tables.add(all.getString(1));
         }
       }
-      tables.remove("flyway_schema_history"); // it says when each step was taken
+      tables.remove("flyway_schema_history"); // it contains the time of each migration
       for (String table : tables) {
         contents.put(table, first(statement, "checksum table " + table, 2));
       }

@@ -2,5 +2,8 @@ package org.candour.body;
 
 import org.candour.tenancy.PersonId;
 
-/** Who acts, and in what capacity: a post, a seat, a role of the partnership's team. */
+/**
+ * The person who performs an action and the capacity in which they act: a post, a seat or a role in
+ * the partnership's team.
+ */
 public record Actor(PersonId person, String capacity) {}

@@ -3,23 +3,23 @@ package org.candour.body;
 import java.time.LocalDate;
 import java.util.List;
 
-/** What a framework puts on the agenda of a body's meetings, in order. */
+/** The ordered agenda items that a framework defines for a body's meetings. */
 public record Agenda(List<AgendaItem> items) {
   public Agenda {
     items = List.copyOf(items);
   }
 
-  /** A body of whose agenda nothing is said. */
+  /** Returns the empty agenda used when the framework defines none. */
   public static Agenda notSet() {
     return new Agenda(List.of());
   }
 
-  /** The items of a meeting on this day. */
+  /** Returns the items for a meeting on the given day. */
   public List<AgendaItem> on(LocalDate day) {
     return items.stream().filter(item -> item.on(day)).toList();
   }
 
-  /** Those of them that the public sees. */
+  /** Returns the public items for a meeting on the given day. */
   public List<AgendaItem> inPublicOn(LocalDate day) {
     return on(day).stream().filter(AgendaItem::isPublic).toList();
   }

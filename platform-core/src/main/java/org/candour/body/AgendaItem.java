@@ -7,11 +7,11 @@ import java.util.Set;
 import org.candour.rule.Rule;
 
 /**
- * One item that a framework puts on a body's agenda.
+ * An item that a framework puts on a body's agenda.
  *
- * @param months the months in whose meetings it stands; empty: in every meeting
- * @param publicity whether it is taken in public
- * @param because why it is exempt, when it is
+ * @param months the months in which the item is on the agenda; empty means every meeting
+ * @param publicity whether the item is taken in public
+ * @param because the reason for exemption, if the item is exempt
  */
 public record AgendaItem(
     String id,
@@ -24,7 +24,7 @@ public record AgendaItem(
   public enum Publicity {
     PUBLIC,
     EXEMPT,
-    /** The framework does not say. It is then not shown to the public. */
+    /** Not specified by the framework. The item is hidden from the public. */
     NOT_SET
   }
 
@@ -32,17 +32,18 @@ public record AgendaItem(
     months = Set.copyOf(months);
   }
 
-  /** Whether it stands on the agenda of a day. */
+  /** Returns whether the item is on the agenda of a meeting on the given day. */
   public boolean on(LocalDate day) {
     return months.isEmpty() || months.contains(day.getMonth());
   }
 
-  /** Whether the public sees it. */
   public boolean isPublic() {
     return publicity == Publicity.PUBLIC;
   }
 
-  /** The item with how it is taken: "Homicide reviews (exempt: about named people)". */
+  /**
+   * Returns the name with its publicity, such as "Homicide reviews (exempt: about named people)".
+   */
   public String words() {
     return switch (publicity) {
       case PUBLIC -> name + " (in public)";

@@ -1,6 +1,9 @@
 package org.candour.body;
 
-/** In what class somebody attends. Only members and their deputies count towards quorum or vote. */
+/**
+ * The capacity in which a person attends a meeting. Only members and their deputies count towards
+ * the quorum or vote.
+ */
 public enum AttendanceClass {
   MEMBER("a member"),
   DEPUTY("a deputy"),
@@ -14,12 +17,12 @@ public enum AttendanceClass {
     this.words = words;
   }
 
-  /** Whether this class takes a seat. */
+  /** Returns whether attendees of this class occupy a seat. */
   public boolean seated() {
     return this == MEMBER || this == DEPUTY;
   }
 
-  /** For a sentence: "is a member", "is in attendance". */
+  /** Returns the phrase that follows "is", such as "a member" or "in attendance". */
   public String words() {
     return words;
   }

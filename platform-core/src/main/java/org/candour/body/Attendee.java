@@ -5,14 +5,15 @@ import java.util.Set;
 import org.candour.tenancy.PersonId;
 
 /**
- * One person present, in one seat or none. A person who sits in two seats is listed twice and
- * counts once. What the seat and the agency meant that day is kept here, so that a verdict can be
- * checked without today's register.
+ * A person present at a meeting, in one seat or none.
  *
- * @param agency the agency the person acts for here
- * @param agencyTags what that agency is: "health partner", "statutory partner"
- * @param terms what the seat means for quorum and votes
- * @param shownAs the name shown to people
+ * <p>A person with two seats is listed twice but counted once. The seat and agency details are a
+ * snapshot from that day, so a verdict can be verified without the current register.
+ *
+ * @param agency the agency the person represents at this meeting
+ * @param agencyTags the agency's tags, such as "health partner" or "statutory partner"
+ * @param terms the seat's effect on quorum and voting
+ * @param shownAs the display name
  */
 public record Attendee(
     PersonId person,
@@ -31,7 +32,7 @@ public record Attendee(
     seatTags = Set.copyOf(seatTags);
   }
 
-  /** Somebody without a seat: invited, presenting or in attendance. */
+  /** Creates an attendee without a seat: invited, presenting or in attendance. */
   public static Attendee guest(
       PersonId person, Optional<String> agency, AttendanceClass as, Mode mode, String shownAs) {
     return new Attendee(
@@ -47,12 +48,14 @@ public record Attendee(
         SeatTerms.none());
   }
 
-  /** The same person with the posts they hold: who has no seat may chair by their post. */
+  /**
+   * Returns a copy with the given posts. An attendee without a seat may still chair by virtue of a
+   * post.
+   */
   public Attendee holding(Set<String> all) {
     return new Attendee(person, agency, agencyTags, all, seat, seatTags, as, mode, shownAs, terms);
   }
 
-  /** The same person, sitting in no seat. */
   public Attendee withoutSeat() {
     return new Attendee(
         person,
@@ -67,7 +70,7 @@ public record Attendee(
         SeatTerms.none());
   }
 
-  /** Whether the person acts for another agency than the one whose seat it is. */
+  /** Returns whether the person represents an agency other than the one that owns the seat. */
   public boolean proxyOfAnotherAgency() {
     return terms.agency().isPresent() && !terms.agency().equals(agency);
   }

@@ -9,7 +9,7 @@ import org.candour.criteria.Facts;
 import org.candour.rule.Citation;
 import org.candour.rule.Rule;
 
-/** A board, panel or group: its seats and who chairs it. One body may go by several names. */
+/** A board, panel or group, with its seats and chair rule. A body may have several names. */
 public record Body(
     String id,
     String name,
@@ -24,7 +24,7 @@ public record Body(
     seats = List.copyOf(seats);
   }
 
-  /** A body of which no rule is at hand, and which asks nothing of its members. */
+  /** Creates a body with no rule and no eligibility conditions. */
   public Body(
       String id,
       String name,
@@ -35,32 +35,31 @@ public record Body(
     this(id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.open());
   }
 
-  /** The rule that a seat rests on: its own, else the body's. */
+  /** Returns the seat's own rule, falling back to the body's. */
   public Optional<Rule> ruleOf(Seat seat) {
     return seat.rule().or(() -> rule);
   }
 
-  /** The seat of this id. */
   public Optional<Seat> seat(String seatId) {
     return seats.stream().filter(seat -> seat.id().equals(seatId)).findFirst();
   }
 
   /**
-   * The seats that exist for a case; {@code NOT_KNOWN} gives those that turn on a fact nobody has
-   * answered yet.
+   * Returns the seats whose existence for a case has the given answer. {@code NOT_KNOWN} selects
+   * those that depend on an unanswered fact.
    */
   public List<Seat> seatsFor(Facts facts, Answer exists) {
     return seats.stream().filter(seat -> seat.exists(facts) == exists).toList();
   }
 
-  /** The seats that certainly exist for a case. */
+  /** Returns the seats that definitely exist for a case. */
   public List<Seat> seatsFor(Facts facts) {
     return seatsFor(facts, Answer.YES);
   }
 
   /**
-   * Those present, as they sit for this case: whoever's seat does not exist for it, or turns on a
-   * fact nobody has answered yet, sits in no seat here.
+   * Returns the attendees as they are seated for this case. An attendee whose seat does not exist
+   * for the case, or depends on an unanswered fact, is returned without a seat.
    */
   public List<Attendee> present(List<Attendee> present, Facts facts) {
     Set<String> seated = seatsFor(facts).stream().map(Seat::id).collect(Collectors.toSet());

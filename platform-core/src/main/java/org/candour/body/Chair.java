@@ -6,14 +6,15 @@ import java.util.Set;
 import org.candour.rule.Sentence;
 
 /**
- * Who may take the chair, and why.
+ * The result of evaluating a chair rule: who may chair, and why.
  *
- * @param posts the posts that may; while the case leaves it open, those it can still turn out to be
+ * @param posts the posts that may chair; while case facts are unknown, all posts that are still
+ *     possible
  * @param agency the agency whose turn it is
- * @param mayStay whose turn has ended, and who may stay if a reason is given
- * @param vice who takes the chair while nobody is there who may
- * @param nobodyElse whether nobody else chairs then; otherwise those who are there choose one of
- *     them for the meeting
+ * @param mayStay the holders whose turn has ended but who may continue if a reason is given
+ * @param vice the vice-chair, who chairs when no eligible chair is present
+ * @param nobodyElse if true, no substitute may chair; otherwise the attendees choose one of their
+ *     number for the meeting
  */
 public record Chair(
     State state,
@@ -28,7 +29,7 @@ public record Chair(
     mayStay = Set.copyOf(mayStay);
   }
 
-  /** A chair whose turn ends when it ends, and who has no vice-chair. */
+  /** Creates a chair with no vice-chair and no option to continue after the turn ends. */
   public Chair(State state, Set<String> posts, Optional<String> agency, String says) {
     this(state, posts, agency, says, Set.of(), Optional.empty(), false);
   }
@@ -52,22 +53,22 @@ public record Chair(
     return new Chair(state, posts, agency, both, mayStay, Optional.of(second), nobodyElse);
   }
 
-  /** The same where nobody is chosen to chair in their place. */
+  /** Returns a copy for which the attendees may not choose a substitute. */
   Chair alone() {
     String both = says + " When they are away, nobody else chairs.";
     return new Chair(state, posts, agency, both, mayStay, vice, true);
   }
 
-  /** Whether the chair is settled. */
+  /** Whether the chair has been determined. */
   public enum State {
     SET,
-    /** The framework says nothing; anybody may chair. */
+    /** Not specified by the framework; any attendee may chair. */
     NOT_SET,
-    /** It turns on a fact that nobody has answered yet. */
+    /** Depends on an unanswered fact. */
     NOT_KNOWN
   }
 
-  /** Whether this person may chair. Where the chair is not set, nobody is turned away. */
+  /** Returns whether the attendee may chair. Always true if the chair is not set. */
   public boolean allows(Attendee attendee) {
     return state == State.NOT_SET
         || attendee.posts().stream().anyMatch(posts::contains)
@@ -78,8 +79,8 @@ public record Chair(
   }
 
   /**
-   * Whether this person may chair with these people there: the vice-chair only while nobody is
-   * there who may chair.
+   * Returns whether the attendee may chair, given who is present. The vice-chair may do so only
+   * when no eligible chair is present.
    */
   public boolean allows(Attendee attendee, List<Attendee> present) {
     return allows(attendee)
@@ -88,8 +89,8 @@ public record Chair(
   }
 
   /**
-   * Whether those who are there choose who chairs: somebody is to chair, nobody is there who may,
-   * and the framework does not forbid it.
+   * Returns whether the attendees choose the chair: the framework specifies a chair, no eligible
+   * person is present and substitutes are not forbidden.
    */
   public boolean leavesChoice(List<Attendee> present) {
     return state != State.NOT_SET
@@ -97,12 +98,15 @@ public record Chair(
         && present.stream().noneMatch(one -> allows(one, present));
   }
 
-  /** Whether they may choose this person, who needs a seat for it. */
+  /** Returns whether the attendees may choose this person as chair, which requires a seat. */
   public boolean mayBeChosen(Attendee attendee, List<Attendee> present) {
     return attendee.as().seated() && attendee.seat().isPresent() && leavesChoice(present);
   }
 
-  /** Whether whoever is to chair is there and stands aside, by the posts and agencies of those. */
+  /**
+   * Returns whether the designated chair is standing aside, given the posts and agencies of the
+   * attendees who stand aside.
+   */
   public boolean standsAside(Set<ChairTurn> aside) {
     boolean everybody = state == State.NOT_KNOWN && posts.isEmpty();
     return aside.stream()
@@ -114,12 +118,12 @@ public record Chair(
                         : agency.filter(turn.id()::equals).isPresent()));
   }
 
-  /** Whether this person's turn is over, and they may stay if a reason is given. */
+  /** Returns whether the attendee's turn has ended but they may continue if a reason is given. */
   public boolean mayStay(Attendee attendee) {
     return mayStay.stream().anyMatch(turn -> turn.isOf(attendee));
   }
 
-  /** Why this person may not chair, if they may not. */
+  /** Returns the reason the attendee may not chair, or empty if they may. */
   public Optional<String> refusal(Attendee attendee) {
     return allows(attendee)
         ? Optional.empty()

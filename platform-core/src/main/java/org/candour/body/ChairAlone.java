@@ -9,7 +9,7 @@ import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 
-/** A chair in whose place those who are there may choose nobody. */
+/** A chair rule that forbids the attendees from choosing a substitute chair. */
 public record ChairAlone(ChairRule chair) implements ChairRule {
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

@@ -15,16 +15,18 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
 /**
- * The chair turns on the case: the first line that holds decides, else {@code otherwise}. While an
- * earlier line is not known yet, no later one can be relied on: the chair is then one of those it
- * can still turn out to be.
+ * A chair rule that depends on case facts. The first matching line decides, falling back to {@code
+ * otherwise}.
+ *
+ * <p>While an earlier line is unknown, a later match is not conclusive, so the result lists every
+ * post that is still possible.
  */
 public record ChairByCase(List<Line> lines, String otherwise) implements ChairRule {
   public ChairByCase {
     lines = List.copyOf(lines);
   }
 
-  /** When this is so, that post chairs. */
+  /** A condition and the post that chairs when it is met. */
   public record Line(Criterion when, String post) {}
 
   @Override
@@ -49,7 +51,7 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
     return why.isEmpty() ? "." : ", since " + why + ".";
   }
 
-  /** Every post the chair can still turn out to be. */
+  /** Returns every post that may still turn out to be the chair. */
   private Set<String> possible(Facts facts) {
     Set<String> posts = new LinkedHashSet<>();
     for (Line line : lines) {

@@ -7,7 +7,7 @@ import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 
-/** The framework does not say who chairs. */
+/** The chair rule used when the framework does not specify a chair. */
 public record ChairNotSet() implements ChairRule {
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

@@ -6,7 +6,9 @@ import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 
-/** Whoever sits for one agency chairs; which of them is left to the agency. */
+/**
+ * A chair rule under which a member from a given agency chairs. The agency decides which member.
+ */
 public record ChairOf(String agency) implements ChairRule {
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

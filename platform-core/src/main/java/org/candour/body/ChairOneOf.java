@@ -9,13 +9,13 @@ import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** The chair is chosen among these posts, perhaps for a term. */
+/** A chair rule under which the chair is chosen from the given posts, optionally for a term. */
 public record ChairOneOf(List<String> posts, Optional<Term> term) implements ChairRule {
   public ChairOneOf {
     posts = List.copyOf(posts);
   }
 
-  /** Chosen for no term in particular. */
+  /** Creates the rule without a term. */
   public ChairOneOf(List<String> posts) {
     this(posts, Optional.empty());
   }

@@ -7,7 +7,7 @@ import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 
-/** One post always chairs. */
+/** A chair rule under which one fixed post always chairs. */
 public record ChairPost(String post) implements ChairRule {
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

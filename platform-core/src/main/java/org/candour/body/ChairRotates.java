@@ -14,14 +14,15 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
 /**
- * The chair passes round agencies or posts.
+ * A chair rule that rotates the chair among agencies or posts.
  *
- * @param turns in order, beginning with the first turn
- * @param period how long a turn lasts, at least a day
- * @param since the day the first turn began
- * @param ends whether a turn must end, or normally does: whoever had the last one may then stay,
- *     with a reason
- * @param passedOver whether somebody with an interest in an item gives the chair to the next for it
+ * @param turns the rotation order, starting with the first turn
+ * @param period the length of a turn, at least one day
+ * @param since the start date of the first turn
+ * @param ends whether a turn must end, or only normally does so that the previous holder may
+ *     continue with a reason
+ * @param passedOver whether a chair with an interest in an item hands over to the next in turn for
+ *     that item
  */
 public record ChairRotates(
     List<ChairTurn> turns, Period period, LocalDate since, Term.Ends ends, boolean passedOver)
@@ -33,7 +34,7 @@ public record ChairRotates(
     }
   }
 
-  /** Round the agencies, each turn ending when it ends. */
+  /** Creates a rotation among agencies in which each turn has a hard end. */
   public ChairRotates(List<String> agencies, Period period, LocalDate since) {
     this(agencies.stream().map(ChairTurn::ofAgency).toList(), period, since, Term.Ends.HARD, false);
   }
@@ -68,7 +69,7 @@ public record ChairRotates(
         : turn + " There is an interest in this item, so it passes to " + mine.name(register) + ".";
   }
 
-  /** Whose turn has just ended, where the end is not a hard one. */
+  /** Returns the holder of the previous turn, if turns do not have a hard end. */
   private Set<ChairTurn> stay(LocalDate day, ChairTurn mine) {
     int turn = turn(day);
     Set<ChairTurn> stay = new LinkedHashSet<>();

@@ -8,7 +8,8 @@ import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 
 /**
- * Who chairs a body. Where a framework says nothing, {@link ChairNotSet} says that it says nothing.
+ * Determines who chairs a body. {@link ChairNotSet} represents a framework that does not specify a
+ * chair.
  */
 public sealed interface ChairRule
     permits ChairPost,
@@ -19,20 +20,23 @@ public sealed interface ChairRule
         ChairWithVice,
         ChairAlone,
         ChairNotSet {
-  /** Who must chair for this case on this day, in words; names come from the register. */
+  /**
+   * Returns who must chair for the case on the given day, with an explanation that uses names from
+   * the register.
+   */
   Chair chair(Facts facts, LocalDate day, Register register);
 
   /**
-   * The same for an item that people of these posts and agencies stand aside from. A rota may then
-   * pass them over.
+   * Returns the chair for an item from which the given posts and agencies stand aside. A rotation
+   * may skip them.
    */
   default Chair chair(Facts facts, LocalDate day, Register register, Set<ChairTurn> aside) {
     return chair(facts, day, register);
   }
 
-  /** Who chairs, for whoever reads the policy. */
+  /** Describes the rule for readers of the policy. */
   Saying saying(Register register, Vocabulary words);
 
-  /** The one post that must chair for this case, when there is exactly one. */
+  /** Returns the post that must chair for the case, if there is exactly one. */
   Optional<String> post(Facts facts);
 }

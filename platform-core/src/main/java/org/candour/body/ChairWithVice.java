@@ -10,7 +10,7 @@ import org.candour.criteria.Vocabulary;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** A chair, and who takes it when nobody is there who may chair. */
+/** A chair rule with a vice-chair, who chairs when no eligible chair is present. */
 public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRule {
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

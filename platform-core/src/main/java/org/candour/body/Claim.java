@@ -11,10 +11,10 @@ import org.candour.body.appointment.Holding;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.HoldsSeat;
 
-/** What brings a person near a seat: an appointment that would give it, as member or as deputy. */
+/** A candidate entitlement to a seat: an appointment that would give it, as member or as deputy. */
 record Claim(Seat seat, AttendanceClass as, Appointment by) {
 
-  /** The claims on a seat, membership before deputising. */
+  /** Returns the claims that the appointments make on a seat, members before deputies. */
   static List<Claim> on(Body body, Seat seat, List<Appointment> held) {
     List<Claim> claims = new ArrayList<>();
     for (Appointment one : held) {
@@ -31,7 +31,7 @@ record Claim(Seat seat, AttendanceClass as, Appointment by) {
     return claims;
   }
 
-  /** The claims of everybody who would hold a seat as its member on a day. */
+  /** Returns the claims of all would-be members of a seat on the given day. */
   static List<Claim> ofMembers(Body body, Seat seat, Appointments appointments, LocalDate day) {
     List<Appointment> held =
         new ArrayList<>(appointments.to(new HoldsSeat(body.id(), seat.id()), day));
@@ -45,7 +45,7 @@ record Claim(Seat seat, AttendanceClass as, Appointment by) {
         : holding.equals(new HoldsSeat(body.id(), seat.id()));
   }
 
-  /** Why the claim does not carry, whatever the case. */
+  /** Returns the reason the claim is invalid regardless of the case, if any. */
   Optional<String> refusal(String seatName) {
     if (as == AttendanceClass.DEPUTY && !seat.deputyAllowed()) {
       return Optional.of(seatName + " may not be taken by a deputy");

@@ -3,11 +3,11 @@ package org.candour.body;
 import java.util.List;
 
 /**
- * What an appointment to a post, to a seat or to any seat of a body asks of a person.
+ * The conditions for an appointment to a post, a seat or any seat of a body.
  *
- * @param asks what must be declared of them, by id
- * @param by the posts whose holders appoint; empty: the framework does not say, and the business
- *     unit does
+ * @param asks the ids of the facts that must be declared about the appointee
+ * @param by the posts whose holders make the appointment; if empty, the framework does not specify
+ *     and the business unit appoints
  */
 public record Eligibility(List<Exclusion> notIf, List<String> asks, List<String> by) {
   public Eligibility {
@@ -16,12 +16,12 @@ public record Eligibility(List<Exclusion> notIf, List<String> asks, List<String>
     by = List.copyOf(by);
   }
 
-  /** What it asks, where nothing is said of who appoints. */
+  /** Creates conditions that do not specify who appoints. */
   public Eligibility(List<Exclusion> notIf, List<String> asks) {
     this(notIf, asks, List.of());
   }
 
-  /** Nothing is asked. */
+  /** Returns an eligibility with no conditions. */
   public static Eligibility open() {
     return new Eligibility(List.of(), List.of());
   }

@@ -6,23 +6,25 @@ import org.candour.criteria.Vocabulary;
 import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 
-/** Who may not be appointed. */
+/** A condition that bars a person from an appointment. */
 public sealed interface Exclusion {
-  /** The rule it rests on, when it has one of its own. */
+  /** Returns the exclusion's own rule, if it has one. */
   Optional<Rule> rule();
 
-  /** Whether it holds for the appointment of a deputy alone. */
+  /** Returns whether the exclusion applies only to deputies. */
   boolean deputiesOnly();
 
-  /** Added where only deputies are meant. */
+  /** Appends "(deputies only)" to the description where that applies. */
   default Saying said(Saying saying) {
     return deputiesOnly() ? new Saying(saying.says() + " (deputies only)", saying.parts()) : saying;
   }
 
-  /** Who is excluded, as it follows "nobody may be appointed of whom this is so". */
+  /**
+   * Describes who is excluded, as a clause that completes the sentence introducing the exclusions.
+   */
   Saying saying(Vocabulary words);
 
-  /** Somebody of whom this is so, on what was declared of them for the appointment. */
+  /** Excludes a person whose declarations for the appointment meet the criterion. */
   record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) implements Exclusion {
     @Override
     public Saying saying(Vocabulary words) {
@@ -31,9 +33,9 @@ public sealed interface Exclusion {
   }
 
   /**
-   * Somebody who holds anything for an agency that carries this tag.
+   * Excludes a person with any appointment at an agency that has the given tag.
    *
-   * @param label what carries the tag: "a statutory partner"
+   * @param label the description of such an agency, such as "a statutory partner"
    */
   record WorksForOne(String tag, String label, Optional<Rule> rule, boolean deputiesOnly)
       implements Exclusion {

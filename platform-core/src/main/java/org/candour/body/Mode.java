@@ -1,6 +1,6 @@
 package org.candour.body;
 
-/** How somebody takes part in a meeting, and how a meeting is held. */
+/** How a person attends a meeting, or how a meeting is held. */
 public enum Mode {
   IN_ROOM("in person"),
   REMOTE("online");
@@ -11,7 +11,7 @@ public enum Mode {
     this.words = words;
   }
 
-  /** In words, as it follows "held". */
+  /** Returns the phrase that follows "held". */
   public String words() {
     return words;
   }

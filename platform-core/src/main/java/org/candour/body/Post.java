@@ -5,10 +5,9 @@ import java.util.Set;
 import org.candour.rule.Rule;
 
 /**
- * An office that people hold for a time. Rules name posts, never people.
+ * An office that people hold for a period. Rules refer to posts, never to individuals.
  *
- * @param inEvery whether every agency is to have a holder of its own, such as a single point of
- *     contact
+ * @param inEvery whether every agency must have its own holder, such as a single point of contact
  */
 public record Post(
     String id,
@@ -18,27 +17,26 @@ public record Post(
     boolean inEvery,
     Eligibility eligibility,
     Optional<Rule> rule) {
-  /** The tag of the posts that run a partnership's business. */
+  /** Tag of the business unit's posts. */
   private static final String BUSINESS_UNIT = "business-unit";
 
-  /** The tag of the posts that scrutinise. */
+  /** Tag of scrutineer posts. */
   private static final String SCRUTINEER = "scrutineer";
 
   public Post {
     tags = Set.copyOf(tags);
   }
 
-  /** A post without a rule of its own, which asks nothing of whoever is appointed. */
+  /** Creates a post with no rule and no eligibility conditions. */
   public Post(String id, String name, Optional<String> agency, Set<String> tags) {
     this(id, name, agency, tags, false, Eligibility.open(), Optional.empty());
   }
 
-  /** Whether it is a post of the business unit, which runs the partnership. */
+  /** Returns whether the post belongs to the business unit, which runs the partnership. */
   public boolean runs() {
     return tags.contains(BUSINESS_UNIT);
   }
 
-  /** Whether its holder scrutinises the partnership. */
   public boolean scrutinises() {
     return tags.contains(SCRUTINEER);
   }

@@ -10,17 +10,18 @@ import org.candour.rule.Rule;
 import org.candour.time.WorkingCalendar;
 
 /**
- * One rule of how often a body meets. Several may hold beside each other.
+ * A rule for how often a body meets. Several may apply at once.
  *
- * @param mode only meetings held so are counted; empty: however they are held
- * @param since the day it is counted from; empty: the day the framework takes effect
+ * @param mode if present, only meetings held in this mode count
+ * @param since the date from which meetings are counted; if empty, the date the framework takes
+ *     effect
  */
 public record Programme(
     Rule rule, Frequency frequency, Optional<Mode> mode, Optional<LocalDate> since) {
-  /** A meeting that was held, or is set for a day that is still to come. */
+  /** A meeting that was held or is scheduled. */
   public record Held(LocalDate day, Mode mode) {}
 
-  /** Which meetings are held, set or missing on a day. */
+  /** Returns which required meetings are held, scheduled or missing as of the given day. */
   public List<Expected> on(
       LocalDate day,
       LocalDate inForce,
@@ -44,7 +45,7 @@ public record Programme(
         .orElse(Occurrences.Words.MEETINGS);
   }
 
-  /** How often, in words. */
+  /** Describes the frequency. */
   public String words() {
     return frequency.words() + mode.map(its -> ", held " + its.words()).orElse("");
   }

@@ -6,7 +6,8 @@ import java.util.Set;
 import org.candour.rule.Sentence;
 
 /**
- * The agencies and posts of one partnership, by id. An id that is not listed is shown as it stands.
+ * A partnership's agencies and posts, looked up by id. The display name of an unlisted id is
+ * derived from the id itself.
  */
 public record Register(List<Agency> agencies, List<Post> posts) {
   public Register {
@@ -14,39 +15,38 @@ public record Register(List<Agency> agencies, List<Post> posts) {
     posts = List.copyOf(posts);
   }
 
-  /** The agency of this id. */
   public Optional<Agency> agency(String id) {
     return agencies.stream().filter(agency -> agency.id().equals(id)).findFirst();
   }
 
-  /** The post of this id. */
   public Optional<Post> post(String id) {
     return posts.stream().filter(post -> post.id().equals(id)).findFirst();
   }
 
-  /** The agency's name. */
   public String agencyName(String id) {
     return agency(id).map(Agency::name).orElseGet(() -> Sentence.ofId(id));
   }
 
-  /** The post's name. */
   public String postName(String id) {
     return post(id).map(Post::name).orElseGet(() -> Sentence.ofId(id));
   }
 
-  /** Whether a post's name says its agency, in full or in short: "Nurse, Board", "North Board". */
+  /**
+   * Returns whether a post's name mentions its agency, in full or abbreviated, as "Nurse, Board"
+   * does for "North Board".
+   */
   public static boolean says(String post, String agency) {
     int comma = post.lastIndexOf(',');
     return post.contains(agency)
         || (comma > 0 && agency.contains(post.substring(comma + 1).strip()));
   }
 
-  /** "the council's", as it follows "this turn is". */
+  /** Returns the possessive form, such as "the council's", to follow "this turn is". */
   String possessive(ChairTurn turn) {
     return turn.said(this) + "'s";
   }
 
-  /** The tags that an agency's people carry. */
+  /** Returns the agency's tags, which also apply to its people. */
   public Set<String> tagsOf(String agencyId) {
     return agency(agencyId).map(Agency::tags).orElse(Set.of());
   }

@@ -10,17 +10,17 @@ import org.candour.criteria.Finding;
 import org.candour.rule.Rule;
 
 /**
- * A seat of a body.
+ * A seat on a body.
  *
- * @param agency the agency whose seat it is; only its people may fill it
- * @param posts the posts that carry the seat, any one of which will do; empty when the seat goes by
- *     nomination
- * @param places how many people may fill it at once
- * @param onlyWhen the seat exists only for cases of which this is so
- * @param counts whether it counts towards quorum
- * @param votes whether it carries a vote
- * @param deputyNamed whether a deputy must be named for it
- * @param rule the rule of this seat, when it has one of its own
+ * @param agency the agency that owns the seat; only its people may fill it
+ * @param posts the posts that carry the seat, any one of which suffices; empty if the seat is
+ *     filled by nomination
+ * @param places how many people may fill the seat at once
+ * @param onlyWhen if present, the seat exists only for cases that meet this criterion
+ * @param counts whether the seat counts towards the quorum
+ * @param votes whether the seat carries a vote
+ * @param deputyNamed whether a deputy must be named for the seat
+ * @param rule the seat's own rule, if any
  */
 public record Seat(
     String id,
@@ -44,7 +44,7 @@ public record Seat(
     }
   }
 
-  /** A seat without a rule of its own, which asks nothing of whoever is appointed. */
+  /** Creates a seat with no rule and no eligibility conditions. */
   public Seat(
       String id,
       String name,
@@ -72,22 +72,25 @@ public record Seat(
         Optional.empty());
   }
 
-  /** Why the seat exists for this case or not, when that depends on the case. */
+  /** Evaluates the seat's condition for a case. Empty if the seat is unconditional. */
   public Optional<Finding> condition(Facts facts) {
     return onlyWhen.map(criterion -> criterion.judge(facts));
   }
 
-  /** Whether the seat exists for this case; a seat without a condition always does. */
+  /** Returns whether the seat exists for a case. An unconditional seat always does. */
   public Answer exists(Facts facts) {
     return condition(facts).map(Finding::answer).orElse(Answer.YES);
   }
 
-  /** What an attendance record keeps of the seat. */
+  /** Returns the snapshot of the seat that is stored with an attendance record. */
   public SeatTerms terms() {
     return new SeatTerms(name, agency, places, counts, votes);
   }
 
-  /** Whether it counts or votes; without either somebody only sits with the members. */
+  /**
+   * Returns whether the seat counts towards the quorum or carries a vote. Otherwise its holder only
+   * sits with the members.
+   */
   public boolean hasAVoice() {
     return counts || votes;
   }

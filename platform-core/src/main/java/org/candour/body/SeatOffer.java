@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.body.appointment.Appointment;
 
-/** A seat that a person may take, in what class, and the appointment that gives it. */
+/** A seat that a person may take, with the attendance class and the appointment that gives it. */
 public record SeatOffer(Seat seat, AttendanceClass as, Appointment by) {
   /**
-   * The person sitting in this seat.
+   * Returns the attendee that results from taking this seat.
    *
-   * @param posts the posts they hold that day
+   * @param posts the posts the person holds on that day
    */
   public Attendee taken(Set<String> posts, Mode mode, String shownAs, Register register) {
     return new Attendee(

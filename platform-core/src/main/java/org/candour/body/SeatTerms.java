@@ -3,21 +3,24 @@ package org.candour.body;
 import java.util.Optional;
 
 /**
- * What a seat means for quorum and votes, kept with the attendance so that a decision can be
- * checked alone.
+ * A seat's effect on quorum and voting, stored with the attendance so that a decision can be
+ * verified on its own.
  *
- * @param agency the agency whose seat it is, if one agency's
- * @param places how many people the seat holds at once
+ * @param agency the agency that owns the seat, if any
+ * @param places how many people may fill the seat at once
  */
 public record SeatTerms(
     String name, Optional<String> agency, int places, boolean counts, boolean votes) {
 
-  /** The terms of somebody who sits in no seat. */
+  /** Returns the terms for an attendee without a seat. */
   public static SeatTerms none() {
     return new SeatTerms("no seat", Optional.empty(), 0, false, false);
   }
 
-  /** Whether it counts or votes; without either somebody only sits with the members. */
+  /**
+   * Returns whether the seat counts towards the quorum or carries a vote. Otherwise its holder only
+   * sits with the members.
+   */
   public boolean hasAVoice() {
     return counts || votes;
   }

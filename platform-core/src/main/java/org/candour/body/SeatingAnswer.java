@@ -3,10 +3,10 @@ package org.candour.body;
 import java.util.List;
 
 /**
- * Which seats a person may take, or why none.
+ * The seats a person may take, or the reasons there are none.
  *
- * @param whyNot one reason for each seat that comes close: of their own agency, or theirs in
- *     another case
+ * @param whyNot one reason for each near miss: a seat of the person's own agency, or one they would
+ *     have in a different case
  */
 public record SeatingAnswer(List<SeatOffer> offers, List<String> whyNot, String says) {
   public SeatingAnswer {
@@ -14,7 +14,7 @@ public record SeatingAnswer(List<SeatOffer> offers, List<String> whyNot, String 
     whyNot = List.copyOf(whyNot);
   }
 
-  /** Whether there is a seat for them. */
+  /** Returns whether the person may take at least one seat. */
   public boolean seated() {
     return !offers.isEmpty();
   }

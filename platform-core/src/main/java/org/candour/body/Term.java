@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.candour.rule.Sentence;
 
 /**
- * How long a chair holds it.
+ * A chair's term of office.
  *
- * @param since the first day of the term that runs, where the framework says it
- * @param ends whether the chair must pass at the end, or normally does
+ * @param since the first day of the current term, if the framework specifies it
+ * @param ends whether the chair must pass on at the end, or only normally does
  */
 public record Term(Period length, Optional<LocalDate> since, Ends ends) {
-  /** What the end of a term means. */
+  /** What happens when a term ends. */
   public enum Ends {
-    /** The chair passes. */
+    /** The chair must pass on. */
     HARD("the chair passes on"),
-    /** The chair normally passes; it may stay where a reason is given. */
+    /** The chair normally passes on, but the holder may continue if a reason is given. */
     NORMALLY("the chair normally passes on, and stays only with a reason");
 
     private final String words;
@@ -25,7 +25,7 @@ public record Term(Period length, Optional<LocalDate> since, Ends ends) {
       this.words = words;
     }
 
-    /** What comes of it: "the chair passes on". */
+    /** Describes the consequence, such as "the chair passes on". */
     String words() {
       return words;
     }
@@ -37,17 +37,19 @@ public record Term(Period length, Optional<LocalDate> since, Ends ends) {
     }
   }
 
-  /** The last day of the term that runs. */
+  /** Returns the last day of the current term. */
   public Optional<LocalDate> last() {
     return since.map(first -> first.plus(length).minusDays(1));
   }
 
-  /** Whether it has run out by this day. */
+  /** Returns whether the term has expired by the given day. */
   public boolean over(LocalDate day) {
     return last().map(day::isAfter).orElse(false);
   }
 
-  /** How it stands on a day, as a sentence that follows who chairs. */
+  /**
+   * Describes the term's status on a day, as a sentence to append to the description of the chair.
+   */
   String says(LocalDate day) {
     String normally = ends == Ends.NORMALLY ? "normally " : "";
     if (!over(day)) {
@@ -62,7 +64,7 @@ public record Term(Period length, Optional<LocalDate> since, Ends ends) {
         + ".";
   }
 
-  /** How long it is and what its end means, on no day in particular. */
+  /** Describes the term's length and what happens when it ends. */
   String words() {
     return "The term is "
         + words(length)

@@ -7,12 +7,12 @@ import org.candour.criteria.Answer;
 import org.candour.criteria.Facts;
 import org.candour.rule.Sentence;
 
-/** Says why a seat that comes close is not this person's, in this case. */
+/** Explains why a person may not take a seat for which they nearly qualify in a case. */
 record WhyNot(Seat seat, Register register) {
 
   /**
-   * The reason, for a seat the person has a claim on or that is their agency's; nothing for the
-   * others.
+   * Returns the reason for a seat that the person has a claim on or that belongs to their agency.
+   * Empty for other seats.
    */
   Optional<String> says(Facts facts, List<Claim> claims, Set<String> agencies) {
     boolean own = seat.agency().map(agencies::contains).orElse(false);
@@ -29,7 +29,7 @@ record WhyNot(Seat seat, Register register) {
     };
   }
 
-  /** The seat by its agency, else by its own name. */
+  /** Names the seat by its agency, falling back to the seat's own name. */
   String name() {
     return seat.agency()
         .map(agency -> "the " + register.agencyName(agency) + " seat")

@@ -1,6 +1,6 @@
 /**
- * Agencies, posts, bodies with seats by case, chairs, appointments and attendance. May import
- * criteria, tenancy, time, rule.
+ * Agencies, posts and bodies, with their case-dependent seats, chairs, appointments and attendance.
+ * Depends only on the basic domain types: criteria, tenancy, time and rules.
  */
 @NullMarked
 package org.candour.body;

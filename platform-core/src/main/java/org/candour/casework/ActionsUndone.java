@@ -24,8 +24,9 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Tells of an overdue action whoever is told of it by the policy, but for its owner: once those to
- * whom the plan is passed on, and at each turn whom the reminders name besides.
+ * Notifies the people that the policy names, other than the owner, of an overdue action. Those to
+ * whom the plan is passed on are notified once, and any additional reminder recipients at each
+ * reminder.
  */
 record ActionsUndone(Telling telling, LaddersToday ladders) {
 

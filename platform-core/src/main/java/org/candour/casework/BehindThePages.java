@@ -14,25 +14,26 @@ import org.candour.casework.store.StoredPartnership;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What somebody began on a page and goes on without them: trials of a policy, and cases that go by
- * another version of it. It is done piece by piece, by one node at a time. What was done stands, so
- * that whoever comes next goes on from there.
+ * Runs user-initiated work in the background: policy dry runs and case migrations.
+ *
+ * <p>Work is done in batches, by one node at a time. Each batch is committed, so any node can
+ * resume from there.
  */
 @ApplicationScoped
 public class BehindThePages {
-  /** How many cases a policy is tried on in one piece, and how many are moved. */
+  /** Batch sizes, in cases, for dry runs and for case migrations. */
   private static final int TRIED = 500;
 
   private static final int MOVED = 25;
 
-  /** After this another node goes on, if this one was stopped in the middle. */
+  /** How long before another node takes over if this one stops part-way. */
   private static final Duration LEASE = Duration.ofSeconds(30);
 
   private final Casework casework;
   private final Store store;
   private final TrialSteps trials;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected BehindThePages() {
     this.casework = null;
@@ -48,22 +49,22 @@ public class BehindThePages {
     this.trials = new TrialSteps(store, policies, texts, clock);
   }
 
-  /** Where somebody has begun something here since this was last asked. */
+  /** Returns the partnerships in which work was started on this node since the last call. */
   public Set<PartnershipId> begun() {
     return casework.errands().take();
   }
 
-  /** Everywhere, for what another node or an earlier start has left. */
+  /** Returns every partnership, to pick up work left by another node or before a restart. */
   public List<PartnershipId> everywhere() {
     return store.untilDone(
         tx -> tx.partnerships().all().stream().map(StoredPartnership::id).toList());
   }
 
   /**
-   * Does the next piece in a partnership.
+   * Runs the next batch for a partnership.
    *
    * @param node the name of this node
-   * @return whether something is left to be done here
+   * @return whether this node has more work to do for the partnership
    */
   public boolean next(PartnershipId partnership, String node) {
     String lease = "behind-" + partnership.value();

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.time.Civil;
 
-/** A day of birth in what somebody looks for: 14/5/2019, or 14 May 2019. */
+/** Finds a date of birth in a search query, such as 14/5/2019 or 14 May 2019. */
 final class Born {
   private static final Pattern DAY =
       Pattern.compile("\\b(\\d{1,2})[ ./-]+(\\d{1,2}|\\p{L}{3,9})[ ./-]+(\\d{4})\\b");
@@ -19,13 +19,13 @@ final class Born {
 
   private Born() {}
 
-  /** In the words in which it is kept. */
+  /** Returns the date in the format in which it is stored. */
   static Optional<String> in(String typed) {
     Matcher day = DAY.matcher(typed);
     return day.find() ? day(day).map(Civil::words) : Optional.empty();
   }
 
-  /** The rest of it. */
+  /** Returns the query without the date. */
   static String without(String typed) {
     return in(typed).isPresent() ? DAY.matcher(typed).replaceFirst(" ") : typed;
   }

@@ -11,15 +11,17 @@ import org.candour.spreadsheet.Spreadsheet;
 import org.candour.time.Civil;
 
 /**
- * The list of cases as a spreadsheet. Some are read at a time, each time in a transaction of its
- * own: neither memory nor a connection of the database is taken for as long as sending lasts.
+ * Exports the case list as a spreadsheet.
  *
- * @param text how their reference begins; empty: any
- * @param found the references of those that are wanted; empty: all
+ * <p>Rows are read in batches, each in its own transaction, so that a slow download holds neither
+ * memory nor a database connection.
+ *
+ * @param text the prefix of the case references; empty matches all
+ * @param found the references of the cases to export; empty means all
  */
 record CaseSheet(QueryRunner queries, Who who, String text, List<String> found)
     implements Spreadsheet.Content {
-  /** How many rows of a list are read at a time. */
+  /** The number of rows read per transaction. */
   static final int TOGETHER = 1_000;
 
   private static final List<Column> COLUMNS =
@@ -61,7 +63,10 @@ record CaseSheet(QueryRunner queries, Who who, String text, List<String> found)
         .orElseThrow(CaseSheet::left);
   }
 
-  /** The file breaks off, so that it is not taken for whole. */
+  /**
+   * Returns the exception that aborts the download when the caller loses access, so that a partial
+   * file is not mistaken for a complete one.
+   */
   static IOException left() {
     return new IOException("whoever asked for this list holds nothing here any more");
   }

@@ -37,8 +37,10 @@ import org.candour.casework.store.Store;
 import org.candour.casework.subjectaccess.SubjectAccessService;
 
 /**
- * All that is done and read, by the parts of the work. Each call says under which partnership; what
- * the person may do there comes from their appointments, read in the same transaction.
+ * Facade over the application services, grouped by feature.
+ *
+ * <p>Every call names the partnership. The caller's permissions come from their appointments, which
+ * are read in the same transaction.
  */
 @ApplicationScoped
 public class Casework {
@@ -46,7 +48,7 @@ public class Casework {
   private final QueryRunner queries;
   private final Errands errands = new Errands();
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Casework() {
     this.runner = null;
@@ -59,7 +61,7 @@ public class Casework {
     this.queries = new QueryRunner(store, policies, clock);
   }
 
-  /** The instant by which everything goes. */
+  /** Returns the current time on the application clock. */
   public Instant now() {
     return queries.now();
   }
@@ -84,7 +86,6 @@ public class Casework {
     return new MeetingService(runner, queries);
   }
 
-  /** Minutes of meetings. */
   public MinutesService minutes() {
     return new MinutesService(runner, queries);
   }
@@ -97,37 +98,34 @@ public class Casework {
     return new PeopleService(runner, queries);
   }
 
-  /** How people come in who were invited. */
   public ComingIn comingIn() {
     return new ComingIn(runner);
   }
 
-  /** How people are told by mail. */
   public MailService mail() {
     return new MailService(runner, queries);
   }
 
-  /** Reminders of what is due, by mail. */
   public Reminders reminders() {
     return new Reminders(queries);
   }
 
-  /** Notices that the policy asks for, by mail. */
+  /** Returns the service that emails the notices required by the policy. */
   public NoticeService notices() {
     return new NoticeService(queries);
   }
 
-  /** What agencies answer. */
+  /** Returns the service for agency returns. */
   public ReturnService returns() {
     return new ReturnService(runner, queries);
   }
 
-  /** What is to change after reviews. */
+  /** Returns the service for the actions that follow reviews. */
   public ActionService actions() {
     return new ActionService(runner, queries);
   }
 
-  /** What people note for themselves. */
+  /** Returns the service for users' private notes. */
   public NoteService notes() {
     return new NoteService(queries);
   }
@@ -137,7 +135,6 @@ public class Casework {
     return new SubjectAccessService(queries);
   }
 
-  /** Letters from a case. */
   public LetterService letters() {
     return new LetterService(queries);
   }
@@ -158,7 +155,7 @@ public class Casework {
     return new VersionService(runner, queries);
   }
 
-  /** What ships with the service for a policy to begin with. */
+  /** Returns the service for the bundled policy templates. */
   public TemplateService templates() {
     return new TemplateService(queries);
   }
@@ -172,17 +169,17 @@ public class Casework {
     return new ScrutinyService(runner, queries);
   }
 
-  /** Trials of a policy on the running cases. */
+  /** Returns the service for dry runs of a policy against open cases. */
   public TrialService trials() {
     return new TrialService(queries, errands);
   }
 
-  /** Cases that go by another version of the policy. */
+  /** Returns the service that migrates cases to another policy version. */
   public MoveService moves() {
     return new MoveService(runner, queries, errands);
   }
 
-  /** What was begun just now and goes on behind the pages. */
+  /** Returns the trigger for newly queued background work. */
   Errands errands() {
     return errands;
   }
@@ -197,7 +194,7 @@ public class Casework {
     return new ErasureCleanup(runner, queries);
   }
 
-  /** What is past its time, and holds. */
+  /** Returns the service for retention periods and holds. */
   public RetentionService retention() {
     return new RetentionService(runner, queries);
   }

@@ -8,16 +8,17 @@ import org.candour.casework.store.OpenTo;
 import org.candour.proof.Octets;
 
 /**
- * Up to where somebody has read which cases changed.
+ * A cursor into the feed of changed cases.
  *
- * @param number of the last of them
- * @param whose of which cases: another text once others open for them, or the numbers begin again
+ * @param number the change number of the last case read
+ * @param whose a fingerprint of the caller's access scope, which changes when their access changes
+ *     or the numbering restarts
  */
 public record ChangeMark(long number, String whose) {
   private static final Pattern WORDS = Pattern.compile("([0-9]{1,18})(?:-([0-9a-f]{16}))?");
   private static final int LENGTH = 16;
 
-  /** The one in these words; empty where they are none. */
+  /** Parses a cursor. Returns empty if the text is malformed. */
   public static Optional<ChangeMark> of(String words) {
     Matcher mark = WORDS.matcher(words);
     return mark.matches()
@@ -38,12 +39,14 @@ public record ChangeMark(long number, String whose) {
     return new ChangeMark(number, Octets.utf8(all).sha256().hex().substring(0, LENGTH));
   }
 
-  /** The number to read on from; from the beginning where it was made of other cases. */
+  /**
+   * Returns the change number to resume from, or 0 if the cursor was issued for a different scope.
+   */
   long from(ChangeMark today) {
     return whose.equals(today.whose) ? number : 0;
   }
 
-  /** As it is answered, and given back. */
+  /** Returns the text form that is sent to the client and accepted back. */
   public String words() {
     return number + "-" + whose;
   }

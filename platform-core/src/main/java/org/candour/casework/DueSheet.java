@@ -13,7 +13,7 @@ import org.candour.spreadsheet.Column;
 import org.candour.spreadsheet.Spreadsheet;
 import org.candour.time.Civil;
 
-/** What is due as a spreadsheet, the soonest first, read as {@link CaseSheet} reads cases. */
+/** Exports deadlines as a spreadsheet, earliest first. Reads in batches, like {@link CaseSheet}. */
 record DueSheet(QueryRunner queries, Who who, Lists.Wanted which) implements Spreadsheet.Content {
   private static final List<Column> COLUMNS =
       List.of(
@@ -33,8 +33,8 @@ record DueSheet(QueryRunner queries, Who who, Lists.Wanted which) implements Spr
   }
 
   /**
-   * Each time it goes on from the last moment, after those of that moment which it has. What they
-   * owe after reviews stands among it, as on the page.
+   * Writes all rows. Each batch resumes from the last due time, skipping the rows already written
+   * for that time. The caller's post-review actions are merged in by due time, as on the page.
    */
   private void all(Spreadsheet.Sheet sheet) throws IOException {
     Deque<Lists.WorkRow> alone = new ArrayDeque<>(alone());
@@ -57,7 +57,10 @@ record DueSheet(QueryRunner queries, Who who, Lists.Wanted which) implements Spr
     }
   }
 
-  /** Without the tasks that they set themselves: nobody else reads those, and files are sent on. */
+  /**
+   * Returns the caller's personal rows, excluding tasks they set for themselves, because those are
+   * private and exported files get forwarded.
+   */
   private List<Lists.WorkRow> alone() throws IOException {
     return queries
         .read(who, request -> WorkOnAPage.of(request, which).alone())

@@ -20,18 +20,18 @@ import org.candour.engine.progress.Responsible;
 import org.candour.framework.Framework;
 import org.candour.time.Civil;
 
-/** What is owed by posts, agencies and bodies in which there is nobody to do it. */
+/** Finds deadlines owned by posts, agencies or bodies that have no one appointed to do the work. */
 record DueWithNobody(Request request) {
 
-  /** What is due so, in the cases that open for whoever asks, the soonest first. */
+  /** Returns the unassigned deadlines in the cases the caller can access, earliest first. */
   List<Lists.WorkRow> due() {
     return due(nobody(all(), request.now()));
   }
 
   /**
-   * What nobody carries any more once an appointment has ended, or since it did.
+   * Returns the seats and deadlines that are left without a holder by the end of an appointment.
    *
-   * @param day the first day without it
+   * @param day the first day without the appointment
    */
   Lists.Left by(Appointment one, LocalDate day) {
     Instant moment = day.isAfter(Civil.dayOf(request.now())) ? Civil.startOf(day) : request.now();
@@ -74,7 +74,7 @@ record DueWithNobody(Request request) {
         .toList();
   }
 
-  /** Everybody who may owe something and in whom there is nobody at that moment, by code. */
+  /** Returns the codes of all possible owners that have no one appointed at the given instant. */
   private Set<String> nobody(Appointments appointments, Instant moment) {
     Responsible responsible = WorkRows.responsible(request, appointments, moment);
     Set<String> codes = new TreeSet<>();

@@ -15,11 +15,14 @@ import org.candour.pathway.ReviewType;
 import org.candour.time.Civil;
 
 /**
- * Which reminder has its turn today. It goes by the policy in force; where a step has a ladder of
- * its own, by the version that its review goes by.
+ * Determines which reminder is due today. Uses the policy in force or, for a step with its own
+ * reminder schedule, the version that its review uses.
  */
 record LaddersToday(Telling telling) {
-  /** What came to its turn longer ago, and was not told, is on the list of whoever owes it. */
+  /**
+   * Reminders missed by more days than this are not sent. The item still appears on its owner's
+   * work list.
+   */
   private static final int LATE = 7;
 
   private LocalDate today() {
@@ -35,7 +38,9 @@ record LaddersToday(Telling telling) {
         .orElseGet(ReminderLadder::usual);
   }
 
-  /** Of the steps of this id, or of all, by every version that a case may go by. */
+  /**
+   * Returns the schedules specific to the matching steps, across every version that a case may use.
+   */
   private Stream<ReminderLadder> own(Predicate<String> steps) {
     return telling.data().history().versions().stream()
         .flatMap(version -> version.pathways().stream())
@@ -56,12 +61,12 @@ record LaddersToday(Telling telling) {
     return all().stream().anyMatch(ReminderLadder::tellsOthers);
   }
 
-  /** The first day that is too far ahead for any reminder. */
+  /** Returns the first day that is too far ahead for any reminder. */
   LocalDate tooFar() {
     return telling.data().calendar().after(today(), most(ReminderLadder::longestBefore) + 1);
   }
 
-  /** The first day that was not too long ago for one. */
+  /** Returns the earliest deadline that can still get a reminder. */
   LocalDate longAgo() {
     LocalDate day = today();
     for (int left = most(ReminderLadder::longestAfter); left > 0; left--) {
@@ -72,7 +77,10 @@ record LaddersToday(Telling telling) {
     return day.minusDays(LATE);
   }
 
-  /** Of what is due to the hour nothing is said on that day once the hour has passed. */
+  /**
+   * Returns the reminder due for an item. An item due at a specific time today gets none once that
+   * time has passed.
+   */
   Optional<Reminder> turn(DueItem item) {
     LocalDate last = Civil.lastDay(item.row().dueAt());
     return last.equals(today()) && !item.row().dueAt().isAfter(telling.now())
@@ -80,7 +88,10 @@ record LaddersToday(Telling telling) {
         : turn(of(item), last);
   }
 
-  /** A case is read only for a step that has a ladder of its own in some version. */
+  /**
+   * Returns the item's schedule. Loads the case only if the step has its own schedule in some
+   * version.
+   */
   private ReminderLadder of(DueItem item) {
     String step = item.row().step();
     return own(step::equals).findAny().isEmpty()
@@ -94,7 +105,7 @@ record LaddersToday(Telling telling) {
             .orElseGet(this::whole);
   }
 
-  /** The one whose turn it is where this is the last day. */
+  /** Returns the reminder due today for a deadline with the given last day. */
   Optional<Reminder> turn(ReminderLadder ladder, LocalDate last) {
     return last.isBefore(today())
         ? ladder
@@ -109,7 +120,7 @@ record LaddersToday(Telling telling) {
         : ladder.before(worked(today(), last));
   }
 
-  /** How many working days come after one day up to another, it included. */
+  /** Counts the working days after {@code from}, up to and including {@code to}. */
   private int worked(LocalDate from, LocalDate to) {
     return (int)
         from.plusDays(1)

@@ -14,17 +14,23 @@ import org.candour.criteria.WhoItIsAbout;
 import org.candour.spreadsheet.ListFile;
 import org.candour.time.Civil;
 
-/** The lists that people begin their day with. Empty for whoever holds nothing there. */
+/**
+ * Queries for the work list, case list and meeting list. Results are empty for a user with no role
+ * in the partnership.
+ */
 public record ListService(QueryRunner queries) {
 
-  /** The work list: what is due, soonest first. */
+  /** Returns a page of the work list, earliest deadline first. */
   public Lists.Work work(Who who, boolean mineOnly, int page) {
     return queries
         .read(who, request -> new WorkLists(request).work(mineOnly, page))
         .orElseGet(WorkLists::nothing);
   }
 
-  /** The same, where it is said of very many that there are more, and not how many. */
+  /**
+   * Returns a page of the work list with capped counts: above the cap, it reports only that there
+   * are more.
+   */
   public Lists.Work workCapped(Who who, boolean mineOnly, int page) {
     return queries
         .read(who, request -> new WorkLists(request).capped(mineOnly, page))
@@ -32,8 +38,8 @@ public record ListService(QueryRunner queries) {
   }
 
   /**
-   * A part of the work list, with what is theirs alone to see to. Of very many it is said that
-   * there are more, and not how many.
+   * Returns a page of the filtered work list, including the caller's personal items. Counts are
+   * capped.
    */
   public Lists.Work work(Who who, Lists.Wanted which, int page) {
     return queries
@@ -52,9 +58,9 @@ public record ListService(QueryRunner queries) {
   }
 
   /**
-   * What nobody carries any more once an appointment has ended, or since it did.
+   * Returns the seats and deadlines that are left without a holder by the end of an appointment.
    *
-   * @param day the first day without it
+   * @param day the first day without the appointment
    */
   public Lists.Left leftBy(Who who, Appointment appointment, LocalDate day) {
     return queries
@@ -62,7 +68,10 @@ public record ListService(QueryRunner queries) {
         .orElseGet(() -> new Lists.Left(List.of(), List.of()));
   }
 
-  /** Cases open to whoever asks, about somebody who seems to be the one whom these facts name. */
+  /**
+   * Returns the cases, among those the caller can access, whose subject appears to be the person
+   * named in the facts.
+   */
   public List<Lists.CaseRow> referredBefore(Who who, Facts facts) {
     return new FindCases(queries, who).about(WhoItIsAbout.of(facts));
   }
@@ -81,14 +90,14 @@ public record ListService(QueryRunner queries) {
     return search(who, text, page).cases();
   }
 
-  /** The cases, newest first, whose reference begins with the text. */
+  /** Returns the cases whose reference starts with the text, newest first. */
   public Lists.Page<Lists.CaseRow> cases(Who who, String text, int page) {
     return queries
         .read(who, request -> new WorkLists(request).cases(text, page))
         .orElseGet(WorkLists::noCases);
   }
 
-  /** The same with the mark from which on it is read what changes after this. */
+  /** Returns a page of cases together with a cursor for reading later changes. */
   public Lists.Marked<Lists.Page<Lists.CaseRow>> casesFrom(Who who, String text, int page) {
     return queries
         .read(who, request -> new WorkLists(request).marked(text, page))
@@ -96,8 +105,8 @@ public record ListService(QueryRunner queries) {
   }
 
   /**
-   * The cases that changed since a mark was answered. Nothing is missed: what is written meanwhile
-   * comes with the next mark.
+   * Returns the cases that changed since a cursor was issued. No change is missed: concurrent
+   * writes are returned with the next cursor.
    */
   public Lists.Marked<List<Lists.CaseRow>> changed(Who who, ChangeMark since) {
     if (queries.standing(who).isPresent()) {
@@ -112,16 +121,16 @@ public record ListService(QueryRunner queries) {
   }
 
   /**
-   * The cases as a spreadsheet.
+   * Exports cases as a spreadsheet.
    *
-   * @param text how their reference begins; empty: any
-   * @param found the references of those that were found in another way; empty: all
+   * @param text the prefix of the case references; empty matches all
+   * @param found the references of cases found by another search; empty means all
    */
   public ListFile casesFile(Who who, String text, List<String> found) {
     return new ListFile("cases-" + today(), new CaseSheet(queries, who, text, found));
   }
 
-  /** What is due as a spreadsheet, in whichever case or outside any. */
+  /** Exports deadlines as a spreadsheet, both in cases and outside them. */
   public ListFile dueFile(Who who, Lists.Wanted which) {
     return new ListFile("deadlines-" + today(), new DueSheet(queries, who, which));
   }
@@ -130,7 +139,7 @@ public record ListService(QueryRunner queries) {
     return Civil.dayOf(queries.now());
   }
 
-  /** The meetings of the last month and of the year ahead. */
+  /** Returns the meetings of the past month and the coming year. */
   public List<Lists.MeetingRow> meetings(Who who) {
     return queries.read(who, request -> new WorkLists(request).meetings()).orElse(List.of());
   }

@@ -13,11 +13,13 @@ import org.candour.criteria.WhoItIsAbout;
 import org.candour.engine.Engine;
 import org.candour.tenancy.PartnershipId;
 
-/** Derives for whom cases open from their journals alone, a few cases in a transaction. */
+/**
+ * Backfills the case access projection from the journals, in small batches of one transaction each.
+ */
 record MissingOpenings(Store store, Policies policies, InstantSource clock) {
   private static final int AT_ONCE = 50;
 
-  /** For cases of which it has not been derived; how many there were. */
+  /** Builds the access rows of cases that have none, and returns the number of cases. */
   int deriveMissing(PartnershipId p) {
     int done = 0;
     List<String> before = List.of();
@@ -37,7 +39,7 @@ record MissingOpenings(Store store, Policies policies, InstantSource clock) {
     }
   }
 
-  /** For cases kept before there was a word of whom they are about; how many there were. */
+  /** Fills in the subject of cases stored without one, and returns the number of cases. */
   int nameMissing(PartnershipId p) {
     int done = 0;
     for (; ; ) {

@@ -36,13 +36,18 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.At;
 
 /**
- * Notices that go by mail. One counts as given once everybody was told whom it is for. Where the
- * mail server has taken it for all of them, that is recorded for whoever sent it, with when the
- * last mail went; where others are left, whoever tells them records it.
+ * Handles notices sent by email.
+ *
+ * <p>A notice counts as given once every recipient has been notified. If the mail server accepted
+ * it for all of them, the step is recorded on behalf of the sender, at the time of the last email.
+ * If other recipients remain, the user who notifies them records the step.
  */
 public record NoticeService(QueryRunner queries) {
 
-  /** What of that kind is for somebody to send in a case now; empty where it does not open. */
+  /**
+   * Returns the notices that the user can send in a case now, or empty if they have no access to
+   * it.
+   */
   public Optional<List<NoticeView>> of(Who who, String reference) {
     return queries.ofCase(
         who,
@@ -52,8 +57,8 @@ public record NoticeService(QueryRunner queries) {
   }
 
   /**
-   * Records those that were given since. It goes by what is kept, so that it matters neither who
-   * sent the mails nor whether the service stopped in between.
+   * Records the notices that have been fully delivered. Works from the stored outbox, so it does
+   * not matter which node sent the emails or whether the service restarted in between.
    */
   public void record(PartnershipId p) {
     List<List<OutboxRow>> all =
@@ -71,12 +76,15 @@ public record NoticeService(QueryRunner queries) {
         .collect(Collectors.groupingBy(NoticeService::sending, TreeMap::new, Collectors.toList()));
   }
 
-  /** The case and the entry that sent it. */
+  /** Returns the grouping key: the case and the entry that sent the notice. */
   private static String sending(OutboxRow row) {
     return row.subject() + "/" + row.occurrence();
   }
 
-  /** What did not go out holds it up until somebody has seen to that. */
+  /**
+   * Returns whether every email was sent or dropped. A failed email blocks the notice until a user
+   * resolves it.
+   */
   private static boolean ended(List<OutboxRow> rows) {
     return rows.stream().allMatch(row -> row.state() == State.SENT || row.state() == State.DROPPED);
   }
@@ -142,7 +150,9 @@ public record NoticeService(QueryRunner queries) {
             });
   }
 
-  /** Where the step was recorded by hand meanwhile, or is not asked for any more, nothing is. */
+  /**
+   * Records the step as done, unless it has since been recorded manually or is no longer required.
+   */
   private static void given(Telling telling, Caller caller, List<OutboxRow> rows) {
     OutboxRow one = rows.get(0);
     StepOf step = Notices.step(one);

@@ -13,10 +13,10 @@ import org.candour.casework.store.StoredFramework;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** The partnerships, and where somebody stands in them. */
+/** Queries for partnerships and a user's roles in them. */
 public record PartnershipService(QueryRunner queries) {
 
-  /** The partnerships where somebody holds something today. */
+  /** Returns the partnerships in which the person has a role today. */
   public List<Lists.Membership> of(PersonId person) {
     return queries.store().untilDone(tx -> tx.appointments().partnershipsOf(person)).stream()
         .flatMap(p -> queries.standing(new Who(p, person)).stream())
@@ -24,22 +24,22 @@ public record PartnershipService(QueryRunner queries) {
         .toList();
   }
 
-  /** Where somebody stands in a partnership today; empty when they hold nothing there. */
+  /** Returns the user's roles in a partnership today, or empty if they have none. */
   public Optional<Caller> caller(Who who) {
     return queries.read(who, Request::caller);
   }
 
   /**
-   * The same of somebody who did not ask themself, and so is not recorded as refused where they
-   * hold nothing.
+   * Like {@link #caller}, but for a user who did not make the request, so no refusal is logged if
+   * they have no role.
    */
   public Optional<Caller> standing(Who who) {
     return queries.standing(who);
   }
 
   /**
-   * The published versions of a partnership's framework, oldest first, as published; none that was
-   * withdrawn.
+   * Returns the published versions of the partnership's framework, oldest first, excluding
+   * withdrawn ones.
    */
   public List<StoredFramework> frameworks(Who who) {
     return queries.read(who, PartnershipService::frameworks).orElse(List.of());
@@ -54,8 +54,8 @@ public record PartnershipService(QueryRunner queries) {
   }
 
   /**
-   * Derives for whom cases open, where that has not been derived yet: cases that were opened before
-   * lists were kept by it. The same for whom they are about.
+   * Backfills the access and subject projections for cases that were opened before those
+   * projections existed.
    */
   public int deriveOpenings(PartnershipId partnership) {
     MissingOpenings missing =

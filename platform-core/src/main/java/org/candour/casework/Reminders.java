@@ -40,22 +40,26 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Reminds people of what is on their own work list, on the days that the policy sets, and tells
- * whom it names besides what others have not done. Each is told once of each turn for each day that
- * was set, however often this runs.
+ * Sends reminders for the items on each user's work list, on the days set by the policy, and
+ * notifies the additional recipients it names of overdue work.
+ *
+ * <p>Idempotent: each recipient gets each reminder once per due date, however often this runs.
  */
 public record Reminders(QueryRunner queries) {
   private static final LocalTime FROM = LocalTime.of(8, 0);
 
-  /** Whoever was told of something so lately is not reminded of it. */
+  /** A user who was notified about an item within this period gets no advance reminder for it. */
   private static final Duration LATELY = Duration.ofDays(1);
 
-  /** So many pages of what is due are looked at for one person, and of what others owe. */
+  /** The maximum number of pages scanned for one user's deadlines, and for all deadlines. */
   private static final int PAGES = 20;
 
   private static final int PAGES_OF_ALL = 400;
 
-  /** Puts the reminders of a partnership for today. Nothing before eight, or on a closed day. */
+  /**
+   * Enqueues today's reminders for a partnership. Does nothing before 08:00 or on a non-working
+   * day.
+   */
   public void put(PartnershipId p) {
     people(p).forEach(person -> remind(new Who(p, person)));
   }
@@ -151,13 +155,17 @@ public record Reminders(QueryRunner queries) {
   }
 
   /**
-   * Each turn is one of its own. The usual ones are called as they were before there were others.
+   * Returns the deduplication key, which is distinct for each reminder. Default reminders use the
+   * plain key, to match rows already stored.
    */
   static String occurrence(String of, Reminder turn) {
     return turn.isUsual() ? of : of + "#" + turn.days();
   }
 
-  /** The same of the tasks that they set themselves, but for what they wrote down just now. */
+  /**
+   * Sends reminders for the user's own tasks. A task created within the quiet period gets no
+   * advance reminder.
+   */
   private static void tasks(Telling telling, Request request, LaddersToday ladders) {
     for (OwnTask task : NoteService.tasks(request)) {
       LocalDate by = task.note().by().orElseThrow();
@@ -175,7 +183,7 @@ public record Reminders(QueryRunner queries) {
     }
   }
 
-  /** The same of what they owe after reviews. */
+  /** Sends reminders for the user's post-review actions. */
   private static void actions(
       Telling telling, Request request, Set<String> lately, LaddersToday ladders) {
     for (ActionItem item :
@@ -195,7 +203,9 @@ public record Reminders(QueryRunner queries) {
     }
   }
 
-  /** They, and whoever covers for them today, if the case opens for those too. */
+  /**
+   * Returns the user and, if they also have access to the case, the person covering for them today.
+   */
   private static List<PersonId> theirs(Telling telling, Request request, String caseId) {
     return Stream.concat(
             Stream.of(request.person()),
@@ -213,12 +223,12 @@ public record Reminders(QueryRunner queries) {
     return Engine.opens(its.caseFile(), its.assessment(), person).open();
   }
 
-  /** As {@link org.candour.engine.involved.AskedNow} has it. */
+  /** Returns the item's key, in the same format as {@link org.candour.engine.involved.AskedNow}. */
   static String about(DueRow row) {
     return row.review().orElse(ReviewType.OF_CASE) + "/" + row.step() + "/" + row.owes();
   }
 
-  /** Of cases that open for them; what is only aimed at is none of it. */
+  /** Returns the deadlines in cases the user can access, excluding targets. */
   private static List<DueItem> due(
       Request request,
       WorkLists lists,

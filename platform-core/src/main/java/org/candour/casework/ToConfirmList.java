@@ -6,9 +6,9 @@ import org.candour.casework.request.Lists;
 import org.candour.casework.request.Request;
 import org.candour.casework.store.ToConfirmRow;
 
-/** The meetings of which somebody has still to say whether their record is right. */
+/** Lists the meetings whose record the user still has to confirm. */
 record ToConfirmList(Request request) {
-  /** Nobody is asked for longer. */
+  /** How long a confirmation request stays on the list. */
   private static final Duration ASKED = Duration.ofDays(28);
 
   List<Lists.ToConfirm> all() {

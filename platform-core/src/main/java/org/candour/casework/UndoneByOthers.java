@@ -12,7 +12,7 @@ import org.candour.pathway.ReminderLadder.Reminder;
 import org.candour.pathway.ReviewType;
 import org.candour.tenancy.PersonId;
 
-/** Tells whom the policy names besides that something stays undone. */
+/** Notifies the additional recipients named by the policy that another party's work is overdue. */
 record UndoneByOthers(Telling telling, LaddersToday ladders) {
   private static final String AGENCY = "agency:";
 

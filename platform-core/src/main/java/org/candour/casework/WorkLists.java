@@ -32,11 +32,14 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.At;
 import org.candour.time.Civil;
 
-/** The list pages, read from derived rows: one statement a list, however many cases there are. */
+/**
+ * Builds the list pages from projections, with one SQL statement per list regardless of the number
+ * of cases.
+ */
 record WorkLists(Request request) {
   private static final Duration BACK = Duration.ofDays(31);
 
-  /** How far ahead a work list looks when it counts what is due soon. */
+  /** How far ahead a deadline counts as due soon. */
   static final Duration SOON = Duration.ofDays(7);
 
   private static final Duration AHEAD = Duration.ofDays(366);
@@ -58,7 +61,7 @@ record WorkLists(Request request) {
     return new Lists.Page<>(List.of(), 1, PageOfCases.SIZE, 0);
   }
 
-  /** For programs: the counts are of everybody's work, and each is whole. */
+  /** Returns the work list for API clients. The counts cover all users' work and are exact. */
   Lists.Work work(boolean mineOnly, int page) {
     Set<String> mine = mine();
     WorkRows rows = new WorkRows(request, mine);
@@ -76,7 +79,9 @@ record WorkLists(Request request) {
             request.tx().dueDates().count(p(), to, wanted)));
   }
 
-  /** The same list, counted as a page counts: it takes as long however much there is. */
+  /**
+   * Returns the work list with capped counts, so that the query time does not grow with the data.
+   */
   Lists.Work capped(boolean mineOnly, int page) {
     Set<String> mine = mine();
     WorkRows rows = new WorkRows(request, mine);
@@ -98,7 +103,7 @@ record WorkLists(Request request) {
             counted > most));
   }
 
-  /** The same with these. */
+  /** Assembles the work list from the given counts and deadlines. */
   Lists.Work work(Lists.Counts counts, Lists.Page<Lists.WorkRow> due) {
     return new Lists.Work(
         counts,
@@ -123,10 +128,10 @@ record WorkLists(Request request) {
   }
 
   /**
-   * What is due from a moment on, without a page.
+   * Returns the next batch of deadlines from an instant onwards.
    *
-   * @param since empty for the soonest
-   * @param before how many of these come before
+   * @param since empty to start at the earliest
+   * @param before the number of matching rows to skip
    */
   List<Lists.WorkRow> next(Lists.Wanted which, Optional<Instant> since, long before, int most) {
     Set<String> mine = mine();
@@ -152,7 +157,7 @@ record WorkLists(Request request) {
         .toList();
   }
 
-  /** Whose lists these are. */
+  /** Returns the caller's access scope. */
   OpenTo to() {
     OpenTo to = new SearchCandidates(request).scope();
     return to.everyCase() ? to : to.owing(mine());
@@ -175,8 +180,8 @@ record WorkLists(Request request) {
   }
 
   /**
-   * By what codes this person owes things: their agencies, and every owner in any version of the
-   * framework that they answer for today.
+   * Returns the owner codes under which the caller is responsible for work: their agencies, and
+   * every owner in any framework version that they act for today.
    */
   Set<String> mine() {
     Owner.Seats seats =
@@ -198,13 +203,13 @@ record WorkLists(Request request) {
                     version.pathways().stream()
                         .flatMap(type -> type.steps().stream())
                         .map(Step::owner)))
-        .distinct() // most steps have one of a few
+        .distinct() // most steps share a few owners
         .filter(owner -> owner.isHeldBy(request.person(), today, seats))
         .forEach(owner -> mine.add(owner.code()));
     return mine;
   }
 
-  /** Who owes what comes round outside any review. */
+  /** Returns the owners of recurring duties and meetings outside any review. */
   private static Stream<Owner> comingRound(Framework framework) {
     return Stream.concat(
         framework.duties().values().stream().map(StandingDuty::owner),
@@ -221,13 +226,13 @@ record WorkLists(Request request) {
   }
 
   /**
-   * Some of the cases, the newest first.
+   * A batch of cases, newest first.
    *
-   * @param last the id of the last of them
+   * @param last the id of the last case in the batch
    */
   record SomeCases(List<Lists.CaseRow> rows, String last) {}
 
-  /** Those that are older than the case of this id; where it is empty, the newest. */
+  /** Returns the cases older than the one with the given id, or the newest if the id is empty. */
   SomeCases older(String text, String id, int most) {
     List<CaseRow> rows = request.tx().cases().older(p(), to(), byReference(text), id, most);
     return new SomeCases(
@@ -240,7 +245,7 @@ record WorkLists(Request request) {
         rows(rows.rows(), Map.of()), rows.number(), PageOfCases.SIZE, rows.total());
   }
 
-  /** How many cases that changed are told at once. */
+  /** The maximum number of changed cases in one response. */
   private static final int AT_ONCE = 100;
 
   Lists.Marked<Lists.Page<Lists.CaseRow>> marked(String text, int page) {

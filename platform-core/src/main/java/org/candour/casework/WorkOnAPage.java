@@ -24,15 +24,17 @@ import org.candour.criteria.WhoItIsAbout;
 import org.candour.time.Civil;
 
 /**
- * The work list of a page. Among what the clocks of cases ask for stands what whoever looks owes
- * after reviews, and what they set themselves: one list, by day.
+ * Builds the work list page. Merges case deadlines with the caller's post-review actions and own
+ * tasks into one list ordered by due date.
  *
- * @param mine the codes by which whoever looks owes things
- * @param own what is theirs alone to see to, the soonest first
+ * @param mine the owner codes under which the caller is responsible for work
+ * @param own the caller's personal items, earliest first
  */
 record WorkOnAPage(WorkLists lists, Lists.Wanted which, Set<String> mine, List<One> own) {
 
-  /** A row, and how it reads where it is shown: what an action says is read from its case. */
+  /**
+   * A row with a lazily loaded display form, because an action's text has to be read from its case.
+   */
   private record One(WorkRow row, Supplier<WorkRow> shown) {
     static One of(WorkRow row) {
       return new One(row, () -> row);
@@ -129,7 +131,7 @@ record WorkOnAPage(WorkLists lists, Lists.Wanted which, Set<String> mine, List<O
         page(to, number));
   }
 
-  /** All that is theirs alone, as it is shown. */
+  /** Returns all the caller's personal items in display form. */
   List<WorkRow> alone() {
     return own(which.due()).stream().map(one -> one.shown().get()).toList();
   }
@@ -147,15 +149,15 @@ record WorkOnAPage(WorkLists lists, Lists.Wanted which, Set<String> mine, List<O
         .toList();
   }
 
-  /** One more than this means that there are more. */
+  /** Counts up to {@code most + 1}, which signals that there are more. */
   private long count(OpenTo to, Due due, long most) {
     DueFilter wanted = lists.wanted(new Lists.Wanted(which.mine(), due), mine);
     return request().tx().dueDates().countUpTo(request().partnership(), to, wanted, most + 1);
   }
 
   /**
-   * Of what the store has in order only that is read which can be on the page: as many rows more as
-   * there are others that may stand before them.
+   * Reads only the stored rows that can appear on the page: one page, plus one extra row for each
+   * personal item that might sort before it.
    */
   private Lists.Page<WorkRow> page(OpenTo to, int number) {
     List<One> others = own(which.due());

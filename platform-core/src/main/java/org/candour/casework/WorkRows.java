@@ -31,25 +31,25 @@ import org.candour.time.Civil;
 import org.candour.time.Limit;
 
 /**
- * What is due, as lists show it.
+ * Maps deadlines to work list rows.
  *
- * @param mine the codes by which whoever asks owes things
- * @param responsible who is there today to do what is owed
+ * @param mine the owner codes under which the caller is responsible for work
+ * @param responsible resolves who is available today to do the work
  */
 record WorkRows(Request request, Set<String> mine, Responsible responsible) {
   WorkRows(Request request, Set<String> mine) {
     this(request, mine, responsible(request, request.data().appointments(), request.now()));
   }
 
-  /** Who is there at a moment, where these are the appointments. */
+  /** Returns a resolver of who is available at an instant, given the appointments. */
   static Responsible responsible(Request request, Appointments appointments, Instant moment) {
     Authority then = Authority.at(moment, request.data().history(), appointments);
     return new Responsible(then.seats(request.caller().framework(), Facts.none()), then.day());
   }
 
   /**
-   * Of whom a case is about. Where something is declared before a case is shown, lists say it only
-   * to those who need not declare.
+   * Returns the initials of a case's subject. If the policy requires a declaration before a case is
+   * shown, they are visible only to users who are exempt from declaring.
    */
   static String initials(Request request, WhoItIsAbout who) {
     boolean shown =
@@ -63,7 +63,7 @@ record WorkRows(Request request, Set<String> mine, Responsible responsible) {
     return request.data().calendar().closed(Civil.lastDay(dueBefore));
   }
 
-  /** One thing that is due, and whether there is anybody to do it. */
+  /** Maps a deadline to a row, noting whether it is unassigned. */
   Lists.WorkRow of(DueItem item) {
     Lists.WorkRow row = row(item).nobody(responsible.nobody(item.row().owes()));
     return item.caseReference().isEmpty()
@@ -82,7 +82,7 @@ record WorkRows(Request request, Set<String> mine, Responsible responsible) {
     return row.closed(closed(row.dueBefore())).standing(late(item.row(), step));
   }
 
-  /** An entry of a case that the business unit looks at again. */
+  /** Maps a case entry that the business unit has to recheck. */
   private Lists.WorkRow toLookAt(DueItem item) {
     boolean referral = !item.row().state().equals(DueRow.AIM);
     return new Lists.WorkRow(
@@ -97,7 +97,7 @@ record WorkRows(Request request, Set<String> mine, Responsible responsible) {
         .standing(Optional.of("To be looked at"));
   }
 
-  /** In the unit of the limit that was missed. */
+  /** Describes the lateness in the unit of the missed time limit. */
   private Optional<String> late(DueRow row, Optional<Step> step) {
     Optional<Limit> unit =
         step.stream()
@@ -123,7 +123,7 @@ record WorkRows(Request request, Set<String> mine, Responsible responsible) {
         mine.contains(item.row().owes()));
   }
 
-  /** What comes round with a body, or with none. */
+  /** Maps a recurring meeting or duty, which may or may not belong to a body. */
   private Lists.WorkRow outside(DueRow row) {
     Optional<StandingDuty> duty =
         newestFirst()
@@ -162,7 +162,10 @@ record WorkRows(Request request, Set<String> mine, Responsible responsible) {
         : Optional.empty();
   }
 
-  /** The step of this id that carries a limit of this rule, as the newest version calls it. */
+  /**
+   * Finds the step with the row's id and time limit rule in the newest framework version already in
+   * force that has it.
+   */
   private Optional<Step> step(DueRow row) {
     LocalDate today = Civil.dayOf(request.now());
     List<Framework> untilNow =

@@ -1,6 +1,7 @@
 /**
- * The one write path, its queries, and the ports they need (store, clock, files). May import the
- * engine and everything below it, wording, proof, CDI and Jackson; never JPA, SQL or a page.
+ * The application layer: the single write path, its queries and the interfaces they need (store,
+ * clock, files). May depend on the engine, the domain, wording, the audit trail, CDI and Jackson,
+ * but never on JPA, SQL or the web layer.
  */
 @NullMarked
 package org.candour.casework;

@@ -1,22 +1,24 @@
 package org.candour.criteria;
 
-/** A three-valued answer: what is not known stays not known until it decides nothing. */
+/**
+ * A three-valued truth value. An unknown operand keeps the result unknown unless it cannot affect
+ * it.
+ */
 public enum Answer {
   YES,
   NO,
   NOT_KNOWN;
 
-  /** Yes for true. */
   public static Answer of(boolean truth) {
     return truth ? YES : NO;
   }
 
-  /** The opposite; not known stays not known. */
+  /** Returns the negation. Unknown stays unknown. */
   public Answer not() {
     return this == YES ? NO : this == NO ? YES : NOT_KNOWN;
   }
 
-  /** In words for a sentence. */
+  /** Returns the lower-case text, for use in a sentence. */
   public String words() {
     return this == YES ? "yes" : this == NO ? "no" : "not known";
   }

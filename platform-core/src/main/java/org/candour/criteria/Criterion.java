@@ -10,38 +10,43 @@ import java.util.stream.Stream;
 import org.candour.rule.Saying;
 import org.candour.time.KnownDay;
 
-/** A test over the facts of a case. It answers limb by limb and decides nothing: people decide. */
+/**
+ * A condition over the facts of a case. Evaluation reports on each sub-condition and is advisory:
+ * people make the decision.
+ */
 public sealed interface Criterion {
-  /** What this test comes to on these facts. */
+  /** Evaluates this criterion against the facts. */
   Finding judge(Facts facts);
 
-  /** The ids of the facts it reads. */
+  /** Returns the ids of the facts that it reads. */
   Stream<String> reads();
 
-  /** The steps whose outcome it turns on. */
+  /** Returns the steps whose outcome it depends on. */
   default Stream<String> steps() {
     return limbs().stream().flatMap(Criterion::steps);
   }
 
-  /** The tests that it is made of; none for a test of its own. */
+  /** Returns its sub-conditions; none for a leaf. */
   default List<Criterion> limbs() {
     return List.of();
   }
 
-  /** The tests of age in it: each says which fact is a birth, and which day came after it. */
+  /** Returns the age conditions within it. Each names a date-of-birth fact and a later date. */
   default Stream<AgeAt> ages() {
     return Stream.empty();
   }
 
-  /** Whether it turns on something that was lawfully erased: that speaks against nothing. */
+  /**
+   * Returns whether it depends on a lawfully erased fact, which must not count against anything.
+   */
   default boolean readsErased(Facts facts) {
     return reads().anyMatch(id -> facts.of(id) instanceof Value.Erased);
   }
 
-  /** What it asks, limb by limb, for whoever reads the policy. */
+  /** Describes the criterion and its sub-conditions for readers of the policy. */
   Saying saying(Vocabulary words);
 
-  /** Every limb must hold. */
+  /** True if all sub-conditions are true. */
   record All(List<Criterion> of) implements Criterion {
     public All {
       of = List.copyOf(of);
@@ -74,7 +79,7 @@ public sealed interface Criterion {
     }
   }
 
-  /** One limb is enough. */
+  /** True if at least one sub-condition is true. */
   record Any(List<Criterion> of) implements Criterion {
     public Any {
       of = List.copyOf(of);
@@ -107,7 +112,7 @@ public sealed interface Criterion {
     }
   }
 
-  /** No limb may hold. */
+  /** True if no sub-condition is true. */
   record None(List<Criterion> of) implements Criterion {
     public None {
       of = List.copyOf(of);
@@ -141,8 +146,8 @@ public sealed interface Criterion {
   }
 
   /**
-   * What a test counts as while it is not known, so that a case is not held up by what nobody can
-   * say yet.
+   * Supplies a default while a criterion is unknown, so that a case is not held up by a fact that
+   * cannot yet be established.
    */
   record Presumed(Criterion of, Answer meanwhile) implements Criterion {
     @Override
@@ -177,7 +182,7 @@ public sealed interface Criterion {
     }
   }
 
-  /** At least so many limbs must hold. */
+  /** True if at least {@code atLeast} sub-conditions are true. */
   record Count(int atLeast, List<Criterion> of) implements Criterion {
     public Count {
       of = List.copyOf(of);
@@ -212,9 +217,9 @@ public sealed interface Criterion {
   }
 
   /**
-   * A fact has one of these values; {@code yes} and {@code no} stand for a yes-or-no fact.
+   * True if a fact has one of the given values. A yes-or-no fact matches {@code yes} or {@code no}.
    *
-   * @param label the fact and what is asked of it, in words
+   * @param label a description of the fact and the condition
    */
   record FactIs(String fact, Set<String> oneOf, String label) implements Criterion {
     public FactIs {
@@ -240,7 +245,7 @@ public sealed interface Criterion {
       return Stream.of(fact);
     }
 
-    /** In words of its own only where it has some; the fact and its answers in any case. */
+    /** Always names the fact and its values, preceded by the custom label if there is one. */
     @Override
     public Saying saying(Vocabulary words) {
       String asks = words.asks(fact, oneOf);
@@ -249,13 +254,13 @@ public sealed interface Criterion {
   }
 
   /**
-   * A fact that holds a number stands so to a number, or to that of another fact.
+   * Compares a numeric fact with a constant or with another fact.
    *
-   * @param other the fact whose number it is compared with; empty: with {@code than}
+   * @param other the fact to compare with; if empty, {@code than} is used
    */
   record NumberIs(String fact, How how, long than, Optional<String> other, String label)
       implements Criterion {
-    /** How one number stands to another. */
+    /** The comparison operator. */
     public enum How {
       MORE_THAN("more than"),
       AT_LEAST("at least"),
@@ -305,14 +310,15 @@ public sealed interface Criterion {
   }
 
   /**
-   * A day lies no longer than so long before another: "worked with the family within 24 months".
+   * True if one date is at most a given period before another, as in "worked with the family within
+   * 24 months".
    *
-   * @param before the fact that holds the later day
+   * @param before the fact that holds the later date
    */
   record NotLongBefore(String fact, int count, ChronoUnit unit, String before, String label)
       implements Criterion {
 
-    /** As far as the dates are known: where each day they can be gives the same, it is that. */
+    /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override
     public Finding judge(Facts facts) {
       Optional<KnownDay> first = facts.of(fact).knownDay();
@@ -348,7 +354,7 @@ public sealed interface Criterion {
       return Saying.of(label.equals(asks) ? asks : label + " (" + asks + ")");
     }
 
-    /** "24 months". */
+    /** Formats a period, such as "24 months". */
     public static String words(int count, ChronoUnit unit) {
       String one = unit.toString().toLowerCase(Locale.UK).replaceFirst("s$", "");
       return count + " " + one + (count == 1 ? "" : "s");
@@ -356,19 +362,21 @@ public sealed interface Criterion {
   }
 
   /**
-   * A step of the same review came to one of these.
+   * True if a step of the same review had one of the given outcomes.
    *
-   * @param oneOf empty: to anything
+   * @param oneOf the outcomes; empty for any outcome
    */
   record CameTo(String step, Set<String> oneOf, String label) implements Criterion {
-    /** What stands for a step that is not asked for in this case. */
+    /** The outcome recorded for a step that is not required in this case. */
     public static final String NOT_ASKED = "not asked";
 
     public CameTo {
       oneOf = Set.copyOf(oneOf);
     }
 
-    /** Under which name the facts hold what a step came to; no fact has such an id. */
+    /**
+     * Returns the key of a step's outcome among the facts. It cannot collide with a real fact id.
+     */
     public static String fact(String step) {
       return "step: " + step;
     }
@@ -401,20 +409,20 @@ public sealed interface Criterion {
   }
 
   /**
-   * Age in completed years, on the day of another fact. "Up to 24" is {@code under 25}: it ends
-   * with the 25th birthday.
+   * Tests age in completed years on the date of another fact. "Up to 24" is {@code under 25}: it
+   * ends on the 25th birthday.
    *
-   * @param from youngest age that counts, inclusive
-   * @param under first age that no longer counts
+   * @param from the minimum age, inclusive
+   * @param under the upper age limit, exclusive
    */
   record AgeAt(String born, String on, int from, int under, String label) implements Criterion {
-    /** No age of a person; a test that ends here has no upper end. */
+    /** An impossible age, used as the limit to mean that there is no upper bound. */
     public static final int OLDEST = 150;
 
     private static final String PARTLY =
         " (the year, or the month and year, is not enough to tell: it needs the day)";
 
-    /** As far as the dates are known: where each day they can be gives the same, it is that. */
+    /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override
     public Finding judge(Facts facts) {
       Optional<KnownDay> birth = facts.of(born).knownDay();
@@ -430,7 +438,7 @@ public sealed interface Criterion {
 
     private Answer holds(KnownDay birth, KnownDay day) {
       long oldest = ChronoUnit.YEARS.between(birth.first(), day.last());
-      // nobody is tested before birth, unless both dates say so
+      // Assume the date is not before the birth, unless the two dates show that it must be.
       long least = ChronoUnit.YEARS.between(birth.last(), day.first());
       long youngest = oldest < 0 ? least : Math.max(least, 0);
       if (youngest >= from && oldest < under) {
@@ -469,7 +477,7 @@ public sealed interface Criterion {
     }
   }
 
-  /** All limbs in one line, for a page that has no room for the tree. */
+  /** Returns the distinct ids of the facts that it reads. */
   default Set<String> factsRead() {
     return reads().collect(Collectors.toUnmodifiableSet());
   }

@@ -4,31 +4,30 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is known of a case, by fact id. A fact nobody answered is not known. */
+/** The known facts of a case, keyed by fact id. An unanswered fact is unknown. */
 public record Facts(Map<String, Value> values) {
   public Facts {
     values = Map.copyOf(values);
   }
 
-  /** No facts at all. */
   public static Facts none() {
     return new Facts(Map.of());
   }
 
-  /** The same with more that is known. */
+  /** Returns a copy with these facts added or replaced. */
   public Facts with(Map<String, Value> more) {
     Map<String, Value> all = new HashMap<>(values);
     all.putAll(more);
     return new Facts(all);
   }
 
-  /** The value of a fact; not known when nobody has said. */
+  /** Returns a fact's unwrapped value, or "not known" if it has not been answered. */
   public Value of(String fact) {
     Value value = values.get(fact);
     return value == null ? new Value.NotKnown() : value.open();
   }
 
-  /** The value as recorded, if somebody said anything. */
+  /** Returns the value as recorded, or empty if the fact has not been answered. */
   public Optional<Value> said(String fact) {
     return Optional.ofNullable(values.get(fact));
   }

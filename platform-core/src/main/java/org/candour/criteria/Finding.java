@@ -6,25 +6,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a criterion came to and why: the limb in words, its answer, and the limbs below it. It holds
- * no value.
+ * The result of evaluating a criterion: its description, its answer and the results of its
+ * sub-conditions. Contains no fact values.
  */
 public record Finding(String says, Answer answer, List<Finding> parts) {
   public Finding {
     parts = List.copyOf(parts);
   }
 
-  /** How a finding begins whose limbs must all fail. It is part of what the record keeps. */
+  /**
+   * The description of a finding whose sub-conditions must all be false. It is stored in the audit
+   * trail.
+   */
   static final String NONE = "none of these";
 
-  /** The leaves on which this answer turned; what was decided otherwise turned nothing. */
+  /** Returns the descriptions of the leaves that determined the given answer. */
   public List<String> because(Answer wanted) {
     return deciding(wanted).map(Finding::says).distinct().toList();
   }
 
   /**
-   * Why it came to what it came to, as a clause: what is so, and what is not so, or what is still
-   * to be found out.
+   * Explains the answer as a clause: which conditions are true and false, or which are still
+   * unknown.
    */
   public String why() {
     List<Finding> deciding = deciding(answer).distinct().toList();
@@ -47,7 +50,10 @@ public record Finding(String says, Answer answer, List<Finding> parts) {
     return leaves.map(Finding::says).collect(Collectors.joining("; "));
   }
 
-  /** The leaves on which it turned; a limb that was decided otherwise turned nothing. */
+  /**
+   * Returns the leaves that determined the answer. Sub-conditions with a different result had no
+   * effect and are skipped.
+   */
   private Stream<Finding> deciding(Answer wanted) {
     if (answer != wanted) {
       return Stream.empty();

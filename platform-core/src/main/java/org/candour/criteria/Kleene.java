@@ -2,7 +2,9 @@ package org.candour.criteria;
 
 import java.util.List;
 
-/** Strong Kleene logic: an unknown limb matters only where it could change the answer. */
+/**
+ * Strong Kleene three-valued logic: an unknown operand matters only if it could change the result.
+ */
 final class Kleene {
   private Kleene() {}
 

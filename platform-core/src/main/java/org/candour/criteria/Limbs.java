@@ -3,7 +3,10 @@ package org.candour.criteria;
 import java.util.List;
 import org.candour.rule.Saying;
 
-/** Says a test of several limbs. One limb alone needs no list, unless it has to fail. */
+/**
+ * Describes a compound criterion. A single sub-condition is not shown as a list, unless it is
+ * negated.
+ */
 final class Limbs {
   private Limbs() {}
 

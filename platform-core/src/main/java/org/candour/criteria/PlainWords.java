@@ -9,21 +9,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Words as they are looked for: without accents, case and marks, so that "obrien" finds O’Brien.
+ * Normalises and matches text for search, ignoring accents, case and punctuation, so that "obrien"
+ * finds O’Brien.
  */
 public final class PlainWords {
-  // letters that do not come apart into a letter and a mark
+  // Letters that Unicode normalisation does not decompose into a base letter and a diacritic.
   private static final Map<String, String> WHOLE =
       Map.of(
           "ł", "l", "ø", "o", "ß", "ss", "æ", "ae", "œ", "oe", "đ", "d", "ð", "d", "þ", "th", "ı",
           "i");
 
-  /** From so many letters on a word may be misspelt and still be known. */
+  /** The minimum word length for fuzzy matching. */
   private static final int LONG = 4;
 
   private PlainWords() {}
 
-  /** The words of a text, with one blank between them. */
+  /** Normalises a text to words separated by single spaces. */
   public static String of(String text) {
     String apart =
         Normalizer.normalize(text, Normalizer.Form.NFKD)
@@ -40,15 +41,15 @@ public final class PlainWords {
     return letters.replaceAll("['’‘ʼ`´.]+", "").replaceAll("[^\\p{L}\\p{N}]+", " ").strip();
   }
 
-  /** Whether a text has each of these words, or a word that begins so, in any order. */
+  /** Returns whether each search term is a prefix of a word in the text, in any order. */
   public static boolean has(String text, List<String> wanted) {
     String plain = " " + of(text);
     return wanted.stream().allMatch(word -> plain.contains(" " + word));
   }
 
   /**
-   * Whether these words stand in a text one after the other, however they are parted there: "o
-   * brien" in O’Brien, and "smithjones" in Smith-Jones.
+   * Returns whether the terms occur consecutively in the text, ignoring word breaks: "o brien"
+   * matches O’Brien, and "smithjones" matches Smith-Jones.
    */
   public static boolean runs(String text, List<String> wanted) {
     List<String> words = wanted(text);
@@ -58,14 +59,14 @@ public final class PlainWords {
         .anyMatch(rest -> rest.startsWith(run));
   }
 
-  /** Whether a text has each of these words, or one that differs from it by a letter. */
+  /** Returns whether each search term matches a word in the text to within one edit. */
   public static boolean isLike(String text, List<String> wanted) {
     List<String> words = wanted(text);
     return wanted.stream().allMatch(one -> words.stream().anyMatch(word -> isLike(word, one)));
   }
 
   /**
-   * Another letter, one more or less, or two in the other order; short words have to be the same.
+   * Allows one substitution, insertion, deletion or transposition. Short words must match exactly.
    */
   private static boolean isLike(String one, String other) {
     if (one.length() > other.length()) {
@@ -88,7 +89,7 @@ public final class PlainWords {
             && one.substring(at + 2).equals(other.substring(at + 2)));
   }
 
-  /** The words that somebody looks for. */
+  /** Splits a query into normalised search terms. */
   public static List<String> wanted(String typed) {
     return Arrays.stream(of(typed).split(" ")).filter(word -> !word.isEmpty()).toList();
   }

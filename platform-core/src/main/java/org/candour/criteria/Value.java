@@ -13,17 +13,16 @@ import java.util.regex.Pattern;
 import org.candour.time.KnownDay;
 import org.candour.time.When;
 
-/** What is known of one fact or answer. */
+/** The value of a fact or answer. */
 public sealed interface Value {
-  /** The value with any personal wrapping taken off. */
+  /** Returns the value without any {@link Personal} wrapper. */
   default Value open() {
     return this;
   }
 
-  /** For a page; a value that was erased says so. */
+  /** Returns the display text. An erased value is shown as erased. */
   String words();
 
-  /** Yes or no. */
   record YesNo(boolean yes) implements Value {
     @Override
     public String words() {
@@ -31,7 +30,7 @@ public sealed interface Value {
     }
   }
 
-  /** One of a coded list. */
+  /** One option from a coded list. */
   record Choice(String option) implements Value {
     @Override
     public String words() {
@@ -39,7 +38,7 @@ public sealed interface Value {
     }
   }
 
-  /** A day or an instant. */
+  /** A date or an instant. */
   record Moment(When when) implements Value {
     @Override
     public String words() {
@@ -47,11 +46,11 @@ public sealed interface Value {
     }
   }
 
-  /** A date of which only the year is known, or the year and the month. */
+  /** A partial date: a year, or a year and month. */
   record Partly(int year, Optional<Integer> month) implements Value {
     private static final Pattern ISO = Pattern.compile("(\\d{4})(?:-(0[1-9]|1[0-2]))?");
 
-    /** Refuses a year that nobody can mean, and a month that there is not. */
+    /** Rejects an implausible year or an invalid month. */
     public Partly {
       if (!When.mayBeGiven(year)) {
         throw new IllegalArgumentException("Nobody can mean that year");
@@ -59,7 +58,7 @@ public sealed interface Value {
       month.ifPresent(Month::of);
     }
 
-    /** Reads {@code 2019-03} or {@code 2019}; empty when it is neither. */
+    /** Parses {@code 2019-03} or {@code 2019}. Returns empty for anything else. */
     public static Optional<Value> read(String text) {
       Matcher parts = ISO.matcher(text);
       if (!parts.matches() || !When.mayBeGiven(Integer.parseInt(parts.group(1)))) {
@@ -69,12 +68,12 @@ public sealed interface Value {
       return Optional.of(new Partly(Integer.parseInt(parts.group(1)), month));
     }
 
-    /** As {@link #read} reads it. */
+    /** Formats the date as {@link #read} parses it. */
     public String written() {
       return year + month.map(m -> (m < 10 ? "-0" : "-") + m).orElse("");
     }
 
-    /** The days that it can have been. */
+    /** Returns the range of possible days. */
     KnownDay days() {
       return KnownDay.in(year, month);
     }
@@ -87,7 +86,7 @@ public sealed interface Value {
     }
   }
 
-  /** A whole number. */
+  /** An integer. */
   record Whole(long amount) implements Value {
     @Override
     public String words() {
@@ -95,7 +94,7 @@ public sealed interface Value {
     }
   }
 
-  /** Free text. Always personal once recorded. */
+  /** Free text, which is always treated as personal data once recorded. */
   record Text(String text) implements Value {
     @Override
     public String words() {
@@ -103,7 +102,7 @@ public sealed interface Value {
     }
   }
 
-  /** Asked and answered: there is none. */
+  /** An explicit answer of "none". */
   record Nil() implements Value {
     @Override
     public String words() {
@@ -111,13 +110,13 @@ public sealed interface Value {
     }
   }
 
-  /** The members of a group, each with the answers to what is asked of it. */
+  /** A repeating group: one map of answers for each member. */
   record Rows(List<Map<String, Value>> rows) implements Value {
     public Rows {
       rows = rows.stream().map(Rows::inOrder).toList();
     }
 
-    /** In one order, so that the same answer is always the same bytes. */
+    /** Sorts the keys, so that equal answers always serialise to the same bytes. */
     private static Map<String, Value> inOrder(Map<String, Value> row) {
       return Collections.unmodifiableMap(new TreeMap<>(row));
     }
@@ -128,7 +127,7 @@ public sealed interface Value {
     }
   }
 
-  /** Asked and answered: not known. */
+  /** An explicit answer of "not known". */
   record NotKnown() implements Value {
     @Override
     public String words() {
@@ -136,7 +135,7 @@ public sealed interface Value {
     }
   }
 
-  /** Was known and has been lawfully erased. */
+  /** A value that has been lawfully erased. */
   record Erased() implements Value {
     @Override
     public String words() {
@@ -145,11 +144,11 @@ public sealed interface Value {
   }
 
   /**
-   * A personal value. The journal holds only the commitment; the content stands apart so that it
-   * can be erased.
+   * Personal data. The journal holds only the commitment; the content is stored separately so that
+   * it can be erased.
    *
-   * @param id where the content is kept
-   * @param commitment SHA-256 over salt and content, in hex
+   * @param id the key of the stored content
+   * @param commitment the hex SHA-256 hash of salt and content
    */
   record Personal(String id, String commitment, Value content) implements Value {
     @Override
@@ -163,12 +162,12 @@ public sealed interface Value {
     }
   }
 
-  /** The day or instant of a moment, if it is one. */
+  /** Returns the date or instant, if this value is one. */
   default Optional<When> moment() {
     return open() instanceof Moment m ? Optional.of(m.when()) : Optional.empty();
   }
 
-  /** The day of a date as far as it is known; empty for what is no date. */
+  /** Returns the range of possible days of a full or partial date, or empty for any other value. */
   default Optional<KnownDay> knownDay() {
     return open() instanceof Partly part
         ? Optional.of(part.days())

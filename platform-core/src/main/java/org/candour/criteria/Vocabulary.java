@@ -2,11 +2,11 @@ package org.candour.criteria;
 
 import java.util.Set;
 
-/** What facts and their answers are called. */
+/** Supplies the display names of facts and their values. */
 public interface Vocabulary {
-  /** What a fact is called. */
+  /** Returns a fact's display name. */
   String called(String fact);
 
-  /** A fact together with the answers that are asked of it: "Abuse: “known” or “suspected”". */
+  /** Describes a fact with the values required of it, such as "Abuse: “known” or “suspected”". */
   String asks(String fact, Set<String> oneOf);
 }

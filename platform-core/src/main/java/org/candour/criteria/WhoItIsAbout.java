@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Whom a case is about, as far as its facts say. No framework says which fact that is, so it goes
- * by their ids: “name”, “child-name”, “name-of-the-adult”, “also-known-as”.
+ * The person that a case is about, as far as its facts show. Frameworks do not mark which fact
+ * holds the name, so it is recognised by id, such as “name”, “child-name”, “name-of-the-adult” or
+ * “also-known-as”.
  *
- * @param names as they were written; the one that somebody is also known by comes last
- * @param born in words; empty while it is not known
+ * @param names the names as entered, with any alias last
+ * @param born the date of birth as text; empty if unknown
  */
 public record WhoItIsAbout(List<String> names, Optional<String> born) {
   private static final Pattern NAME =
@@ -26,7 +27,7 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
       Pattern.compile("((home|child|adult|person|subject)-)?(address|postcode|sex|nhs-number)");
   private static final Pattern BETWEEN = Pattern.compile("[\\s\\p{Pd}]+");
 
-  /** The most letters of all names together that a list keeps. */
+  /** The maximum total length of the names stored for lists, in characters. */
   private static final int MOST = 1_900;
 
   public WhoItIsAbout {
@@ -40,12 +41,12 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
         || IDENTIFIER.matcher(fact).matches();
   }
 
-  /** Nobody who is known by name. */
+  /** Returns a subject with no known name. */
   public static WhoItIsAbout nobody() {
     return new WhoItIsAbout(List.of(), Optional.empty());
   }
 
-  /** By these facts. What has been erased is not there any more. */
+  /** Extracts the subject from a case's facts, ignoring erased values. */
   public static WhoItIsAbout of(Facts facts) {
     return new WhoItIsAbout(
         facts.values().keySet().stream()
@@ -68,7 +69,10 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
             .findFirst());
   }
 
-  /** As lists keep it: a line for the birth and one for each name. */
+  /**
+   * Serialises the subject for the case list: one line for the date of birth, then one for each
+   * name.
+   */
   public String kept() {
     List<String> lines = new ArrayList<>(List.of(born.orElse("")));
     int length = 0;
@@ -81,7 +85,7 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
     return String.join("\n", lines);
   }
 
-  /** What {@link #kept()} gave. */
+  /** Parses the output of {@link #kept()}. */
   public static WhoItIsAbout read(String kept) {
     List<String> lines = Arrays.asList(kept.split("\n"));
     return new WhoItIsAbout(
@@ -89,14 +93,17 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
         Optional.of(lines.get(0)).filter(born -> !born.isEmpty()));
   }
 
-  /** In words: "Zoë O'Brien, born 14 January 2019"; empty for nobody. */
+  /**
+   * Returns display text such as "Zoë O'Brien, born 14 January 2019", or an empty string if no name
+   * is known.
+   */
   public String words() {
     return names.isEmpty()
         ? ""
         : String.join(", ", names) + born.map(day -> ", born " + day).orElse("");
   }
 
-  /** The first letters of the first name, for lists: "ZO" of Zoë O'Brien. */
+  /** Returns the initials of the first listed name, for lists: "ZO" for Zoë O'Brien. */
   public String initials() {
     return names.stream()
         .limit(1)
@@ -108,20 +115,21 @@ public record WhoItIsAbout(List<String> names, Optional<String> born) {
         .toUpperCase(Locale.UK);
   }
 
-  /** Whether one of the names has each of these words. */
+  /** Returns whether one of the names matches all the search terms. */
   public boolean isCalled(List<String> wanted) {
     return names.stream()
         .anyMatch(name -> PlainWords.has(name, wanted) || PlainWords.runs(name, wanted));
   }
 
-  /** The same where a letter of each word may be wrong. */
+  /** Like {@link #isCalled}, but allows one wrong letter in each term. */
   public boolean isCalledLike(List<String> wanted) {
     return names.stream().anyMatch(name -> PlainWords.isLike(name, wanted));
   }
 
   /**
-   * Whether this seems to be the same person: by a name, and no other birth is known. Names come in
-   * any order, with others between them; where the birth is the same a letter may be wrong.
+   * Returns whether this may be the same person: a name matches and the dates of birth do not
+   * conflict. Name parts may be in any order, with others between them. If the dates of birth are
+   * equal, one wrong letter is allowed.
    */
   public boolean isPerhaps(WhoItIsAbout other) {
     boolean sameBirth = born.isPresent() && born.equals(other.born);

@@ -1,4 +1,7 @@
-/** Typed facts and criteria trees with three-valued answers. May import time, rule. */
+/**
+ * Typed facts, and criteria trees evaluated in three-valued logic. Depends only on the domain's
+ * time and rule types.
+ */
 @NullMarked
 package org.candour.criteria;
 

@@ -12,18 +12,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves with a request which page or operation it was for, for the log: by its name in the code,
- * since an address may name somebody.
+ * Records the matched resource method in a request attribute, for logging. The log uses the class
+ * and method name because URLs can contain personal data.
  */
 @Provider
-@Priority(1) // before anybody is turned away
+@Priority(1) // runs before any filter that rejects requests
 public class AskedFor implements ContainerRequestFilter {
   private static final String OF_REQUEST = AskedFor.class.getName();
 
   @Context @Nullable ResourceInfo resource;
   @Context @Nullable HttpServletRequest sent;
 
-  /** Which one a request was for, once that is known. */
+  /** Returns the name of the resource method, once the request has been matched. */
   public static Optional<String> by(HttpServletRequest request) {
     return Optional.ofNullable(request.getAttribute(OF_REQUEST)).map(Object::toString);
   }

@@ -5,10 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The longest body this address takes, in bytes, where it is another than usual. */
+/** Overrides the default maximum size of the request body for an endpoint. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface AtMost {
-  /** Bytes. */
+  /** The limit in bytes. */
   int value();
 }

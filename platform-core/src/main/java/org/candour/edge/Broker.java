@@ -6,26 +6,26 @@ import org.candour.casework.people.AccountProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sign-in of people's own organisations (OpenID Connect), as the pages need it. Somebody is
- * sent there, comes back with proof of who they are, and is sent there once more to sign out.
+ * OpenID Connect sign-in for the web pages, through users' own organisations. The user is
+ * redirected to the OIDC provider, returns with proof of identity, and is redirected there again to
+ * sign out.
  */
 public interface Broker {
-  /** Whether this service was told of one. */
+  /** Returns whether an OIDC provider is configured. */
   boolean present();
 
   /**
-   * Where to send somebody to sign in.
+   * Starts sign-in and returns the redirect to the provider.
    *
-   * @param to the page to go on to after it
+   * @param to the page to continue to afterwards
    */
   Departure depart(String to) throws NotSignedIn;
 
   /**
-   * Reads what somebody came back with.
+   * Completes sign-in from the provider's redirect back.
    *
-   * @param query of the address they came back to, as it was written
-   * @param attempts the cookies by name; the one of their departure is found by what is in the
-   *     query
+   * @param query the raw query string of that redirect
+   * @param attempts the request's cookies by name; the query identifies the one for this attempt
    */
   Arrival arrive(@Nullable String query, java.util.Map<String, String> attempts)
       throws NotSignedIn, ScopeRefusedException;
@@ -33,23 +33,23 @@ public interface Broker {
   /** The name and email address in a ticket, which was validated when the user signed in. */
   AccountProfile profile(String ticket);
 
-  /** Where to send somebody to sign out there too; nothing where that cannot be done. */
+  /** Returns the provider's sign-out URL, or empty if signing out there is not possible. */
   Optional<URI> farewell(String ticket);
 
   /**
-   * Somebody leaves to sign in.
+   * The redirect that starts sign-in.
    *
-   * @param cookie the whole value of a {@code Set-Cookie} header, by which they are known again
+   * @param cookie the full value of a {@code Set-Cookie} header that identifies this attempt
    */
   record Departure(URI address, String cookie) {}
 
   /**
-   * Somebody has come back and shown who they are.
+   * The result of a successful sign-in.
    *
-   * @param person as the sign-in knows them, its {@code sub}
-   * @param ticket with which {@link #farewell} ends the session there
-   * @param to the page to go on to
-   * @param cookie the whole value of a {@code Set-Cookie} header that forgets their departure
+   * @param person the user's {@code sub} claim
+   * @param ticket the token with which {@link #farewell} ends the session at the provider
+   * @param to the page to continue to
+   * @param cookie the full value of a {@code Set-Cookie} header that clears the attempt's cookie
    */
   record Arrival(String person, String ticket, String to, String cookie) {}
 }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Buckets that fill with time: each asking takes one out, and an empty one refuses. They are in
- * memory, so a start fills them and every node has its own. Whoever has a full bucket is forgotten.
+ * In-memory token buckets: each request takes a token, and an empty bucket rejects. Every node has
+ * its own, and a restart refills them. Full buckets are evicted.
  */
 final class Buckets {
   private static final int MANY = 10_000;
@@ -19,11 +19,11 @@ final class Buckets {
   private int forgetAt = MANY;
 
   /**
-   * Takes one out of a bucket.
+   * Takes a token from a bucket.
    *
-   * @param holds how many are in it when it is full
-   * @param one how long it takes until one more is in it
-   * @return how long to wait, when there is none in it
+   * @param holds the capacity of the bucket
+   * @param one the time it takes to refill one token
+   * @return how long to wait if the bucket is empty
    */
   synchronized Optional<Duration> take(String bucket, int holds, Duration one, Instant now) {
     Instant full = fullAt.getOrDefault(bucket, now);
@@ -37,7 +37,7 @@ final class Buckets {
     return Optional.empty();
   }
 
-  /** Puts one back that was taken for nothing. */
+  /** Returns an unused token to its bucket. */
   synchronized void giveBack(String bucket, Duration one) {
     fullAt.computeIfPresent(bucket, (its, full) -> full.minus(one));
   }

@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import org.candour.casework.files.OpenedFile;
 
 /**
- * An attached file as it is sent: to be saved, never to be shown as a page of this service, and as
- * what it is, whatever a browser makes of its bytes.
+ * Builds the HTTP response for an attached file. It is always a download, never rendered as a page
+ * of this service, and content sniffing is disabled.
  */
 public final class FileAnswer {
   private FileAnswer() {}
 
-  /** The file, read while it is sent. */
+  /** Streams the file. */
   public static Response of(OpenedFile file) {
     return Response.ok((StreamingOutput) file::writeTo, file.view().file().type())
         .header(HttpHeaders.CONTENT_DISPOSITION, disposition(file.view().name()))
@@ -24,7 +24,10 @@ public final class FileAnswer {
         .build();
   }
 
-  /** The name in plain letters for what is old, and whole for all others (RFC 6266). */
+  /**
+   * Builds the header value with an ASCII file name for old clients and the full UTF-8 name for the
+   * rest (RFC 6266).
+   */
   static String disposition(String name) {
     String plain = name.replaceAll("[^A-Za-z0-9._ -]", "_");
     String whole =

@@ -9,13 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parts of a form with files ({@code multipart/form-data}) one after the other, as they arrive:
- * nothing is held but one buffer, and nothing touches the disk. A form that breaks off ends in an
- * {@link EOFException}, never in a part that looks whole, and one that is longer than any may be in
- * a {@link TooLong}.
+ * A streaming parser for {@code multipart/form-data}. It uses a single buffer and never writes to
+ * disk.
+ *
+ * <p>A truncated body throws {@link EOFException} rather than yielding a part that looks complete.
+ * An oversized body throws {@link TooLong}.
  */
 public final class FormParts {
-  /** The most bytes that a form may have with all its files. */
+  /** The maximum size of a form including its files, in bytes. */
   public static final long MOST = 4L * 1024 * 1024 * 1024;
 
   private static final int MOST_OF_A_HEAD = 8192;
@@ -31,9 +32,9 @@ public final class FormParts {
   private long left;
   private int from;
   private int to;
-  private boolean inPart = true; // what stands before the first mark is read over like a part
+  private boolean inPart = true; // the preamble before the first boundary is skipped like a part
 
-  /** There is more of the form than any may have. */
+  /** Thrown when the form exceeds the maximum size. */
   public static final class TooLong extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -42,7 +43,7 @@ public final class FormParts {
     }
   }
 
-  /** Those of a body with this boundary. */
+  /** Creates a reader for a body with this boundary. */
   public FormParts(InputStream in, String boundary) throws IOException {
     this(in, boundary, MOST);
   }
@@ -59,20 +60,20 @@ public final class FormParts {
   }
 
   /**
-   * One field or file.
+   * A form field or file.
    *
-   * @param fileName empty for a field that takes no file; a file field that was left empty has the
-   *     name ""
-   * @param content to be read before the next part is asked for
+   * @param fileName empty for a non-file field; the empty string for a file field with no file
+   *     chosen
+   * @param content must be read before the next part is requested
    */
   public record Part(String name, Optional<String> fileName, InputStream content) {
-    /** What a field says that takes no file; no more of it than this. */
+    /** Reads a non-file field as text, up to {@code longest} bytes. */
     public String text(int longest) throws IOException {
       return new String(content.readNBytes(longest), StandardCharsets.UTF_8);
     }
   }
 
-  /** The next part; empty after the last. */
+  /** Returns the next part, or empty after the last. */
   public Optional<Part> next() throws IOException {
     byte[] over = new byte[MOST_OF_A_HEAD];
     while (inPart) {
@@ -167,7 +168,9 @@ public final class FormParts {
     return read;
   }
 
-  /** How many bytes from here on are content for certain. */
+  /**
+   * Returns the number of buffered bytes that are certainly content, not the start of a boundary.
+   */
   private int sure() {
     for (int i = from; i < to; i++) {
       if (buffer[i] == '\r' && begins(i)) {

@@ -6,13 +6,15 @@ import jakarta.ws.rs.core.StreamingOutput;
 import org.candour.printing.WordWriter;
 import org.candour.printing.WrittenPaper;
 
-/** A letter as it is sent as a Word document: to be saved and finished, and kept by no cache. */
+/**
+ * Builds the HTTP response for a letter: an uncached download of a Word document for the user to
+ * finish.
+ */
 public final class LetterAnswer {
   private static final WordWriter WORD = new WordWriter();
 
   private LetterAnswer() {}
 
-  /** The file. */
   public static Response of(WrittenPaper paper) {
     String name = paper.title().replaceAll("[/\\\\: ]+", " ").strip() + ".docx";
     return Response.ok((StreamingOutput) out -> WORD.write(paper, out), WordWriter.TYPE)

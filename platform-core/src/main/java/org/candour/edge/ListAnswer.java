@@ -5,11 +5,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import org.candour.spreadsheet.ListFile;
 
-/** A list as it is sent as a workbook: to be saved, and kept by no cache. */
+/** Builds the HTTP response for a list: an uncached download of an Excel workbook. */
 public final class ListAnswer {
   private ListAnswer() {}
 
-  /** The file, written while it is sent. */
+  /** Streams the workbook as it is generated. */
   public static Response of(ListFile list) {
     return Response.ok((StreamingOutput) list::writeTo, ListFile.TYPE)
         .header(HttpHeaders.CONTENT_DISPOSITION, FileAnswer.disposition(list.name() + ".xlsx"))

@@ -6,14 +6,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure as it may stand in the log: what failed, where, and why as far as nobody's words are in
- * it. Messages of libraries quote what they were given, such as the database's “Duplicate entry”
- * with the key; so only those are kept that the machine makes of the code alone, and ours.
+ * A copy of an exception that is safe to log: types and stack traces, without messages that could
+ * contain user input.
+ *
+ * <p>Library messages quote their input, such as the key in the database's “Duplicate entry”. Only
+ * our own messages, and those that the JVM derives from the code alone, are retained.
  */
 public final class LoggedFault extends Throwable {
   @Serial private static final long serialVersionUID = 1L;
 
-  /** More causes than that are a ring. */
+  /** A longer chain of causes is assumed to be a cycle. */
   private static final int DEEPEST = 20;
 
   private static final String OURS = "org.candour.";
@@ -35,7 +37,7 @@ public final class LoggedFault extends Throwable {
     setStackTrace(thrown.getStackTrace());
   }
 
-  /** The failure without what it may quote. */
+  /** Returns a sanitised copy of the exception. */
   public static Throwable of(Throwable thrown) {
     return new LoggedFault(thrown, 0);
   }
@@ -55,7 +57,7 @@ public final class LoggedFault extends Throwable {
     return ours || OF_THE_CODE_ALONE.contains(thrown.getClass()) ? thrown.toString() : what;
   }
 
-  /** Some of ours say what the library said. */
+  /** Detects one of our exceptions that repeats the message of its cause. */
   private static boolean repeats(Throwable thrown) {
     String cause = thrown.getCause() == null ? null : thrown.getCause().getMessage();
     return cause != null && String.valueOf(thrown.getMessage()).contains(cause);

@@ -6,13 +6,13 @@ import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** From where on a body is too long, and what becomes of the rest of it. */
+/** Helpers for enforcing the size limit on request bodies and discarding the excess. */
 public final class LongBody {
   private static final int MOST_THROWN_AWAY = 1024 * 1024;
 
   private LongBody() {}
 
-  /** The most bytes that an address takes: what it says itself, or else what is usual. */
+  /** Returns an endpoint's limit in bytes: its {@link AtMost} value, or else the default. */
   public static int limit(@Nullable ResourceInfo resource, int usual) {
     return Optional.ofNullable(resource)
         .map(ResourceInfo::getResourceMethod)
@@ -21,12 +21,18 @@ public final class LongBody {
         .orElse(usual);
   }
 
-  /** The length that a request says its body has, which may be more than an int holds; or 0. */
+  /**
+   * Parses a {@code Content-Length} header, which may exceed the range of an int. Returns 0 if it
+   * is missing or invalid.
+   */
   public static long told(@Nullable String header) {
     return header != null && header.matches("\\d{1,18}") ? Long.parseLong(header) : 0;
   }
 
-  /** Reads on to nowhere, up to a bound, so that whoever is still sending hears the answer. */
+  /**
+   * Reads and discards the rest of the body, up to a limit, so that a client that is still sending
+   * receives the response.
+   */
   public static void throwAway(InputStream rest) {
     byte[] some = new byte[8192];
     int left = MOST_THROWN_AWAY;
@@ -37,7 +43,7 @@ public final class LongBody {
         read = rest.read(some);
       }
     } catch (IOException gone) {
-      // whoever sent it has stopped sending, and the answer is the same
+      // The client has stopped sending; the response is the same.
       return;
     }
   }

@@ -1,36 +1,38 @@
 package org.candour.edge;
 
-/** Nobody was signed in, for a reason that the person can be told. */
+/** Thrown when sign-in fails, with a reason that can be shown to the user. */
 public final class NotSignedIn extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What stood against it. */
   public enum Why {
-    /** The sign-in does not answer, or answers what cannot be read. */
+    /** The OIDC provider is unavailable or its response is unreadable. */
     SILENT,
-    /** The person, or the sign-in, said no. */
+    /** The user or the OIDC provider declined. */
     REFUSED,
-    /** It was begun in another browser, too long ago, or not at all. */
+    /** The attempt was started in another browser, has expired or was never started. */
     NOT_BEGUN,
-    /** What came back proves nothing. */
+    /** The provider's response could not be verified. */
     UNPROVEN
   }
 
   private final Why why;
 
-  /** For this reason; the message is for the log and names nobody. */
+  /**
+   * Creates the exception with a cause. The message is logged and must not contain personal data.
+   */
   public NotSignedIn(Why why, String message) {
     super(message);
     this.why = why;
   }
 
-  /** For this reason; the message is for the log and names nobody. */
+  /**
+   * Creates the exception with a cause. The message is logged and must not contain personal data.
+   */
   public NotSignedIn(Why why, String message, Throwable cause) {
     super(message, cause);
     this.why = why;
   }
 
-  /** What stood against it. */
   public Why why() {
     return why;
   }

@@ -72,6 +72,6 @@ public abstract class NotTooOften implements ContainerRequestFilter, ContainerRe
     throw refusal(wait.toSeconds() + 1);
   }
 
-  /** The answer, which says in how many seconds it may be asked again. */
+  /** Creates the rejection, which tells the client how many seconds to wait. */
   protected abstract RuntimeException refusal(long seconds);
 }

@@ -3,28 +3,32 @@ package org.candour.edge;
 import java.time.Duration;
 
 /**
- * What may be asked only so often: so many times at once, and so many more a minute. An address,
- * behind which a whole office may sit, may ask {@value #OFFICE} times as often as a person. The
- * figures are this product's own, not any policy's: far above what people do, far below what a
- * program can.
+ * A token-bucket rate limit: burst size and refill per minute.
+ *
+ * <p>An IP address, which a whole office may share, is allowed {@value #OFFICE} times a user's
+ * rate. The limits belong to the product, not to any policy, and are far above human use but far
+ * below what a script can send.
  */
 public enum Pace {
-  /** Signing in; there is no person yet, so the address alone is counted. */
+  /** Sign-in. There is no user yet, so only the IP address is counted. */
   SIGN_IN(30, 12),
 
-  /** Trying a framework with its examples, which may keep a processor busy for seconds. */
+  /** Running a framework's examples, which can take seconds of CPU time. */
   TRIAL(10, 6),
 
-  /** The policy in plain words, which is written anew each time. */
+  /** The policy in plain English, which is generated on each request. */
   POLICY(60, 60),
 
-  /** An export of a case or the proof of a decision, which is written and signed anew each time. */
+  /** A case export or the proof of a decision, which is generated and signed on each request. */
   EXPORT(60, 30),
 
-  /** Partnerships side by side, or the reviews of one, which reads every case of a period. */
+  /**
+   * A comparison of partnerships, or of one partnership's reviews, which reads every case of a
+   * period.
+   */
   COMPARISON(60, 30),
 
-  /** A referral, which makes a case that nobody can unmake. */
+  /** A referral, which creates a case that cannot be deleted. */
   REFERRAL(120, 60);
 
   static final int OFFICE = 10;
@@ -37,7 +41,7 @@ public enum Pace {
     this.aMinute = aMinute;
   }
 
-  /** How many times at once one person may. */
+  /** Returns the burst size for one user. */
   public int atOnce() {
     return atOnce;
   }
@@ -47,7 +51,7 @@ public enum Pace {
     return this == TRIAL || this == EXPORT || this == COMPARISON;
   }
 
-  /** How long it takes until one more is allowed. */
+  /** Returns the time it takes to refill one token. */
   Duration one() {
     return Duration.ofMinutes(1).dividedBy(aMinute);
   }

@@ -5,10 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** May be asked only so often. */
+/** Applies a rate limit to an endpoint. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Paced {
-  /** How often. */
+  /** The limit to apply. */
   Pace value();
 }

@@ -19,14 +19,15 @@ import org.candour.casework.store.StoreAway;
 import org.candour.proof.Octets;
 
 /**
- * Who has asked how often. Each node counts by itself first, so that a flood does not reach the
- * database; what it lets through is counted there, for all nodes together.
+ * Applies rate limits by user and IP address. Each node checks its in-memory buckets first, so that
+ * a flood does not reach the database. Requests that pass are then counted in the database, across
+ * all nodes.
  */
 @ApplicationScoped
 public class Paces {
   private static final Logger LOG = Logger.getLogger(Paces.class.getName());
 
-  /** After so many askings what says nothing any more is removed. */
+  /** The number of requests between clean-ups of full buckets. */
   private static final int TIDIED = 100;
 
   private final Buckets buckets = new Buckets();
@@ -35,7 +36,7 @@ public class Paces {
   private final InstantSource clock;
   private final Store store;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Paces() {
     this.sender = null;
@@ -43,7 +44,6 @@ public class Paces {
     this.store = null;
   }
 
-  /** By this clock, and counted here for all. */
   @Inject
   public Paces(InstantSource clock, Store store) {
     this.sender = new Sender(PublicAddress.ofThisService().origin().isPresent());
@@ -52,23 +52,23 @@ public class Paces {
   }
 
   /**
-   * Out of what one is taken for each asking.
+   * A token bucket.
    *
-   * @param holds how many times at once
-   * @param one how long it takes until one more is allowed
+   * @param holds its capacity
+   * @param one the time it takes to refill one token
    */
   private record Bucket(String name, int holds, Duration one) {
     static Bucket of(Pace pace, String who, int times) {
       return new Bucket(pace + " " + who, pace.atOnce() * times, pace.one().dividedBy(times));
     }
 
-    /** The database is not to say who asked for what, or from where. */
+    /** Hashes the name, so that the database does not reveal who requested what, or from where. */
     Octets hash() {
       return Octets.utf8(name).sha256();
     }
   }
 
-  /** Of whoever asks, if they are known, and of where they ask from. */
+  /** Returns the buckets of the user, if signed in, and of the client's IP address. */
   private List<Bucket> buckets(Pace pace, HttpServletRequest request) {
     List<Bucket> all = new ArrayList<>();
     Principal person = request.getUserPrincipal();
@@ -79,7 +79,9 @@ public class Paces {
     return all;
   }
 
-  /** How long whoever asks has to wait; empty when they may ask now. */
+  /**
+   * Takes a token. Returns how long the caller has to wait, or empty if the request may proceed.
+   */
   public Optional<Duration> wait(Pace pace, HttpServletRequest request) {
     Instant now = clock.instant();
     List<Bucket> asked = buckets(pace, request);
@@ -107,8 +109,8 @@ public class Paces {
   }
 
   /**
-   * What was asked is not there, so it cost nothing and does not count. Signing in always counts:
-   * there a wrong guess is what has to be slow.
+   * Refunds the token of a request for something that does not exist, as it cost nothing. Sign-in
+   * is never refunded, because failed guesses are what must be slowed down.
    */
   void giveBack(Pace pace, HttpServletRequest request) {
     if (pace == Pace.SIGN_IN) {
@@ -123,7 +125,7 @@ public class Paces {
             return asked;
           });
     } catch (LostRace | StoreAway e) {
-      LOG.log(Level.FINE, "it counts, though it was for nothing", e); // the answer stands
+      LOG.log(Level.FINE, "it counts, though it was for nothing", e); // the response is unaffected
     }
   }
 }

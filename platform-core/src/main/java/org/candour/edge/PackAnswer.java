@@ -5,11 +5,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import org.candour.casework.packs.PackDesk.OpenedPack;
 
-/** The file of a pack as it is sent: to be saved, and kept by no cache. */
+/** Builds the HTTP response for a pack: an uncached download of a PDF. */
 public final class PackAnswer {
   private PackAnswer() {}
 
-  /** The file, read while it is sent. */
+  /** Streams the file. */
   public static Response of(OpenedPack pack) {
     return Response.ok((StreamingOutput) pack.content()::writeTo, "application/pdf")
         .header(

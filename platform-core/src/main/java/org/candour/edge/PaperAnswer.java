@@ -8,18 +8,18 @@ import org.candour.printing.Printer;
 import org.candour.printing.WordWriter;
 import org.candour.printing.WrittenPaper;
 
-/** A paper that the service writes, as a file to be saved, kept by no cache. */
+/** Builds the HTTP response for a generated paper, as an uncached download. */
 @ApplicationScoped
 public class PaperAnswer {
   private final Printer printer = new Printer();
   private final WordWriter word = new WordWriter();
 
-  /** As a tagged PDF. */
+  /** Returns the paper as a tagged PDF. */
   public Response pdf(WrittenPaper paper) {
     return file(paper, "application/pdf", ".pdf", out -> printer.print(paper, out));
   }
 
-  /** As a Word document, to be finished. */
+  /** Returns the paper as a Word document for the user to finish. */
   public Response word(WrittenPaper paper) {
     return file(paper, WordWriter.TYPE, ".docx", out -> word.write(paper, out));
   }

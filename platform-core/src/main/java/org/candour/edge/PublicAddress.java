@@ -7,18 +7,18 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * The address by which people and programs reach this service, as the setting {@value #SETTING}
- * says it. Behind a proxy that encrypts, nothing in a request can be trusted to say it: the {@code
- * Host} header is whatever the sender writes, and the last stretch is plain HTTP.
+ * The public base URL of this service, from the setting {@value #SETTING}.
  *
- * <p>It is an origin: a scheme, a name and perhaps a port. It must be {@code https}; plain {@code
- * http} is taken for this computer only, for trying things out. Without the setting there is none,
- * and then nothing that needs an address in full may be made.
+ * <p>It cannot be taken from a request behind a TLS-terminating proxy: the client controls the
+ * {@code Host} header, and the last hop is plain HTTP.
  *
- * @param origin without a slash at its end
+ * <p>The value is an origin: scheme, host and optional port. It must be {@code https}; {@code http}
+ * is accepted only for localhost, for local trials. Without the setting, nothing that needs an
+ * absolute URL may be generated.
+ *
+ * @param origin the origin, without a trailing slash
  */
 public record PublicAddress(Optional<URI> origin) {
-  /** The name of the setting. */
   public static final String SETTING = "candour.address.public";
 
   private static final Pattern ENCRYPTED =
@@ -26,40 +26,40 @@ public record PublicAddress(Optional<URI> origin) {
   private static final Pattern THIS_COMPUTER =
       Pattern.compile("http://(?:localhost|127\\.0\\.0\\.1|\\[::1\\])(?::[0-9]{1,5})?/?");
 
-  /** The address that this service was given, by MicroProfile Config. */
+  /** Reads the configured URL from MicroProfile Config. */
   public static PublicAddress ofThisService() {
     return of(ConfigProvider.getConfig().getOptionalValue(SETTING, String.class));
   }
 
   /**
-   * The address in these words.
+   * Parses the value of the setting.
    *
-   * @throws IllegalArgumentException when they are no such address
+   * @throws IllegalArgumentException if it is not a valid origin
    */
   public static PublicAddress of(Optional<String> words) {
     return new PublicAddress(
         words.map(String::strip).filter(text -> !text.isEmpty()).map(PublicAddress::checked));
   }
 
-  /** Whether whoever reaches this service does so encrypted. */
+  /** Returns whether clients reach the service over HTTPS. */
   public boolean encrypted() {
     return origin.map(URI::getScheme).filter("https"::equals).isPresent();
   }
 
-  /** A path of this service as an address in full; none without the setting. */
+  /** Resolves a path to an absolute URL. Returns empty if the setting is absent. */
   public Optional<URI> at(String path) {
     return origin.map(known -> known.resolve(path));
   }
 
   /**
-   * The name of a cookie. Where all is encrypted its prefix makes browsers refuse one that was set
-   * without encryption, by a neighbouring name or for a part of the paths.
+   * Returns a cookie's name. With HTTPS it has the {@code __Host-} prefix, so that browsers reject
+   * a cookie set over plain HTTP, by a sibling domain or for a sub-path.
    */
   public String cookieName(String plain) {
     return encrypted() ? "__Host-" + plain : plain;
   }
 
-  /** What a cookie says besides its name, value and life: it is for this service only. */
+  /** Returns the attributes that restrict a cookie to this service. */
   public String cookieAttributes(String sameSite) {
     return "; Path=/; HttpOnly; SameSite=" + sameSite + (encrypted() ? "; Secure" : "");
   }

@@ -1,14 +1,15 @@
 package org.candour.edge;
 
-/** What is turned away at the door, before anybody of a partnership is asked anything. */
+/** The kinds of request that the request filters reject before any partnership is involved. */
 public enum Rejection {
   /**
-   * A form that is not known to be of a page that is open: from elsewhere, or left open too long.
+   * A form that failed the CSRF check: it came from another site, or its page was left open too
+   * long.
    */
   FORM("A form that is not known to be of an open page was turned away"),
-  /** A token that does not hold. */
+  /** An invalid token. */
   TOKEN("A token that does not hold was turned away"),
-  /** Something that was asked too often in a short time. */
+  /** A request that exceeded a rate limit. */
   FLOOD("Something that was asked too often in a short time was turned away");
 
   private final String words;

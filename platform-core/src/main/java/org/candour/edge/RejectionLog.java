@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * Leaves a line in the log where something is turned away at the door. Whoever floods the door does
- * not flood the log: of each sort there is a line a minute at most, with how many there were. It
- * says neither who nor what was sent.
+ * Logs requests rejected by the request filters. To stop a flood of requests from flooding the log,
+ * it writes at most one line a minute for each kind, with a count. It logs neither the sender nor
+ * the content.
  */
 @ApplicationScoped
 public class RejectionLog {
@@ -28,23 +28,22 @@ public class RejectionLog {
     private long unsaid;
   }
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   protected RejectionLog() {
     this(InstantSource.system());
   }
 
-  /** By this clock. */
   @Inject
   public RejectionLog(InstantSource clock) {
     this.clock = clock;
   }
 
-  /** Something of this sort was turned away just now. */
+  /** Records a rejection. */
   public void turnedAway(Rejection what) {
     line(what).ifPresent(LOG::warning);
   }
 
-  /** What is to be said of it now; empty while a line about its sort is younger than a minute. */
+  /** Returns the line to log, or empty if one of this kind was logged less than a minute ago. */
   synchronized Optional<String> line(Rejection what) {
     Seen its = seen.computeIfAbsent(what, sort -> new Seen());
     Instant now = clock.instant();

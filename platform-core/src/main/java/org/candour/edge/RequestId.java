@@ -4,24 +4,24 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * What a request is called: in the header of its answer, on the page that says what went wrong, and
- * in the log. The thread that answers it bears it in its name meanwhile, so that whatever is logged
- * on the way, by the server or by a library too, says which request it was.
+ * The correlation id of a request, shown in a response header, on the error page and in the log.
+ * The handling thread carries it in its name, so that log lines from the server and libraries
+ * identify the request too.
  */
 public final class RequestId {
-  /** The header in which each answer says it. */
+  /** The response header that carries the id. */
   public static final String HEADER = "X-Request-Id";
 
   private static final String NAMED = "request ";
 
-  /** To be read out: no vowels, which make words, and nothing that looks like something else. */
+  /** Easy to read aloud: no vowels, which could form words, and no look-alike characters. */
   private static final String SIGNS = "23456789bcdfghjkmnpqrstvwxz";
 
   private static final int LENGTH = 8;
 
   private RequestId() {}
 
-  /** A new one. */
+  /** Generates a random id. */
   public static String next() {
     ThreadLocalRandom chance = ThreadLocalRandom.current();
     StringBuilder id = new StringBuilder(LENGTH);
@@ -31,12 +31,12 @@ public final class RequestId {
     return id.toString();
   }
 
-  /** The name of the thread that answers it. */
+  /** Returns the name for the thread that handles the request. */
   public static String threadOf(String id) {
     return NAMED + id;
   }
 
-  /** That of the request that this thread answers; none behind the pages. */
+  /** Returns the id of the request that this thread is handling, or empty in background work. */
   public static Optional<String> current() {
     String name = Thread.currentThread().getName();
     return name.startsWith(NAMED) ? Optional.of(name.substring(NAMED.length())) : Optional.empty();

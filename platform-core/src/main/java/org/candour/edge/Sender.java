@@ -5,11 +5,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From which address a request comes. Behind a proxy it is the one that the proxy saw: the last in
- * {@code X-Forwarded-For}, which the proxy adds itself. What stands before it is whatever the
- * sender wrote, and without a proxy all of it is.
+ * Determines the client's IP address.
  *
- * @param behindProxy whether a proxy stands in front, which a public address says
+ * <p>Behind a proxy it is the last value of {@code X-Forwarded-For}, which the proxy adds. Earlier
+ * values can be forged by the client, and without a proxy so can the whole header.
+ *
+ * @param behindProxy whether there is a reverse proxy, as implied by a configured public URL
  */
 record Sender(boolean behindProxy) {
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f:.]{2,45}");
@@ -26,7 +27,7 @@ record Sender(boolean behindProxy) {
     return ADDRESS.matcher(last).matches() ? network(last) : otherwise;
   }
 
-  /** Of the long kind of address the first half is one household; the rest it chooses freely. */
+  /** Reduces an IPv6 address to its /64 prefix, because a client can choose the rest freely. */
   private static String network(String address) {
     if (!address.contains(":")) {
       return address;

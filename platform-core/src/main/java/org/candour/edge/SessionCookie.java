@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.candour.casework.secret.Secret;
 
 /**
- * The cookie of a session. It lasts as long as the browser is open, longer than the session may:
- * the service says when that ends, and knows by it whose form came too late.
+ * The session cookie. It lasts until the browser closes, which can be longer than the session: the
+ * server enforces expiry, and uses the cookie to identify the owner of a form submitted too late.
  */
 public final class SessionCookie {
   private static final PublicAddress ADDRESS = PublicAddress.ofThisService();
@@ -17,17 +17,17 @@ public final class SessionCookie {
 
   private SessionCookie() {}
 
-  /** The secret of the session that a request names, if it names one. */
+  /** Returns the session secret in a request, if there is one. */
   public static Optional<Secret> in(HttpServletRequest request) {
     return value(request, NAME).flatMap(Secret::of);
   }
 
-  /** The whole value of a {@code Set-Cookie} header that hands a session to a browser. */
+  /** Returns the full value of the {@code Set-Cookie} header for a session. */
   public static String of(Secret secret) {
     return NAME + "=" + secret.words() + ADDRESS.cookieAttributes("Lax");
   }
 
-  /** What a request says in its first cookie of that name. */
+  /** Returns the value of the request's first cookie with this name. */
   public static Optional<String> value(HttpServletRequest request, String name) {
     return Stream.ofNullable(request.getCookies())
         .flatMap(Arrays::stream)

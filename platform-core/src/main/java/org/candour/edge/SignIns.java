@@ -3,29 +3,27 @@ package org.candour.edge;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The invented people of a demonstration, any of whom a visitor may be. Elsewhere there is none.
- */
+/** The demo users that a visitor can sign in as. There are none outside a demo installation. */
 public interface SignIns {
-  /** Whether this installation is a demonstration with invented people. */
+  /** Returns whether this is a demo installation. */
   boolean demonstration();
 
-  /** The invented people, by partnership; none when this is no demonstration. */
+  /** Lists the demo users by partnership; empty outside a demo. */
   List<Person> people();
 
-  /** Whether somebody may be signed in as. Nobody may when this is no demonstration. */
+  /** Returns whether a visitor may sign in as this person. Always false outside a demo. */
   boolean invented(String personId);
 
   /**
-   * A token for the programming interface that says this person asks, as their organisation's
-   * sign-in would issue it; nothing when they may not be signed in as.
+   * Issues a REST API token for a demo user, as an OIDC provider would. Returns empty for any other
+   * person.
    */
   Optional<String> tokenFor(String personId);
 
   /**
-   * Somebody who may be signed in as.
+   * A demo user.
    *
-   * @param post what they hold there, in words
+   * @param post their role in the partnership, as text
    */
   record Person(
       String id, String name, String post, String partnershipId, String partnershipName) {}

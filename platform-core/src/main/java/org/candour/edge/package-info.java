@@ -1,8 +1,7 @@
 /**
- * What a request meets before it is looked at, on pages and interface alike: how often something
- * may be asked, who says who people are, the cookie of their session, the address by which they
- * reach the service, and what the log says of what is turned away. Builds on the sessions of the
- * core, with CDI, MicroProfile Config, Servlet and JAX-RS.
+ * HTTP request handling shared by the web pages and the REST API: rate limits, the OIDC provider,
+ * the session cookie, the service's public URL and the logging of rejected requests. Builds on the
+ * core's sessions and uses CDI, MicroProfile Config, Servlet and JAX-RS.
  */
 @NullMarked
 package org.candour.edge;

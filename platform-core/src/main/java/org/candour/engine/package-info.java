@@ -1,4 +1,7 @@
-/** The only door: assess and admit. Pure functions over values; may import all above. */
+/**
+ * The rules engine's entry point, which assesses cases and validates proposed entries. Pure
+ * functions over values; may depend on all domain packages.
+ */
 @NullMarked
 package org.candour.engine;
 

@@ -33,7 +33,7 @@ public record Ask(
     mustBe = Set.copyOf(mustBe);
   }
 
-  /** A question that is answered by itself. */
+  /** Creates a question that is not tied to the entries of a group fact. */
   public Ask(
       Field field,
       Optional<Rule> rule,
@@ -43,14 +43,17 @@ public record Ask(
     this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty(), Optional.empty());
   }
 
-  /** How many entries it has to have in a case with these facts, where they say so. */
+  /** Returns the number of entries required, or empty if the facts do not determine it. */
   public Optional<Integer> entries(Facts facts) {
     return each.map(fact -> facts.of(fact.id()).open())
         .filter(Value.Rows.class::isInstance)
         .map(value -> ((Value.Rows) value).rows().size());
   }
 
-  /** The same as a form asks it in such a case: it says what each entry is for. */
+  /**
+   * Adapts the question for a case's form: limits the number of entries and adds a hint saying what
+   * each is for.
+   */
   public Ask in(Facts facts) {
     return entries(facts)
         .map(
@@ -70,15 +73,15 @@ public record Ask(
         .orElse(this);
   }
 
-  /** Whether it is asked for this option in a case with these facts. */
+  /** Returns whether the question is asked for this decision option and these facts. */
   public boolean applies(String option, Facts facts) {
     return (onlyFor.isEmpty() || onlyFor.contains(option))
         && onlyWhen.map(c -> c.judge(facts).answer() == Answer.YES).orElse(true);
   }
 
   /**
-   * What is wrong with the answers as far as this question goes. Where there is no answer the
-   * reason carries the rule without its words, since several questions may rest on one.
+   * Validates the answer to this question. For a missing answer the reason cites the rule but omits
+   * its text, because several questions may share one rule.
    */
   public Optional<Reason> wrongWith(Map<String, Value> answers) {
     Value value = answers.get(field.id());
@@ -103,7 +106,9 @@ public record Ask(
     return unlessAnswered.map(answers::get).filter(value -> !Field.blank(value)).isPresent();
   }
 
-  /** The same in a case with these facts: whether each entry that is to have one has. */
+  /**
+   * Validates the answer and also checks that it has one entry for each entry of the related fact.
+   */
   public Optional<Reason> wrongWith(Map<String, Value> answers, Facts facts) {
     return wrongWith(answers)
         .or(
@@ -144,7 +149,10 @@ public record Ask(
                     .toMend("Answer it differently once that is so."));
   }
 
-  /** A reason may be kept as a mark for ever, so it repeats no personal value. */
+  /**
+   * Describes the answer without personal data, because a reason may be stored permanently as a
+   * flag.
+   */
   private String answered(Value value) {
     return field.personal()
         ? "is not answered as it has to be. "

@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import org.candour.criteria.Value;
 
 /**
- * What an agency did and when, entry by entry. Each has a date and what happened; the columns
- * beside them are the policy's.
+ * Helpers for chronology fields, which list what an agency did and when. Every entry has a date and
+ * an event; the policy defines the other columns.
  */
 public final class Chronology {
-  /** The most entries that one may have. */
+  /** The maximum number of entries in one chronology. */
   public static final int MOST = 5_000;
 
   public static final String DAY = "day";
@@ -31,7 +31,7 @@ public final class Chronology {
 
   private Chronology() {}
 
-  /** The columns where the policy names none. */
+  /** Returns the default columns, used when the policy defines none. */
   public static Map<String, String> usual() {
     Map<String, String> columns = new LinkedHashMap<>();
     columns.put(DAY, "Date");
@@ -43,10 +43,10 @@ public final class Chronology {
   }
 
   /**
-   * The question.
+   * Creates a chronology field.
    *
-   * @param columns what the policy calls each, by id, in its order; the date and what happened are
-   *     there even where it does not name them
+   * @param columns column labels by id, in the policy's order; the date and event columns are added
+   *     if missing
    */
   public static Field field(
       String id,
@@ -91,12 +91,12 @@ public final class Chronology {
     return new Part(field, id.equals(DAY) || id.equals(EVENT));
   }
 
-  /** The first day that an entry can be of; empty where it is not known. */
+  /** Returns the earliest possible date of an entry, or empty if unknown. */
   public static Optional<LocalDate> day(Map<String, Value> entry) {
     return Optional.ofNullable(entry.get(DAY)).flatMap(Value::knownDay).map(day -> day.first());
   }
 
-  /** The time of day of an entry, where it begins with one, such as 14:35. */
+  /** Returns the entry's time of day if its time column starts with one, such as 14:35. */
   public static Optional<LocalTime> time(Map<String, Value> entry) {
     Matcher clock =
         CLOCK.matcher(Optional.ofNullable(entry.get(TIME)).map(Value::words).orElse(""));
@@ -107,21 +107,21 @@ public final class Chronology {
   }
 
   /**
-   * By day and time. What has no time stands before what has one on that day, and what has no date
-   * stands last.
+   * Orders entries by date and time. Entries without a time come first on their day, and undated
+   * entries come last.
    */
   public static final Comparator<Map<String, Value>> IN_ORDER =
       Comparator.<Map<String, Value>, LocalDate>comparing(its -> day(its).orElse(LocalDate.MAX))
           .thenComparing(its -> time(its).orElse(LocalTime.MIN));
 
-  /** The entries by when they happened; those of the same time stay as they are. */
+  /** Sorts the entries chronologically. The sort is stable. */
   public static Value.Rows inOrder(List<Map<String, Value>> entries) {
     List<Map<String, Value>> all = new ArrayList<>(entries);
     all.sort(IN_ORDER);
     return new Value.Rows(all);
   }
 
-  /** How many there are, and from when to when: all of them would fill pages. */
+  /** Summarises the entries as a count and date range, since the full list could fill pages. */
   static String words(Value.Rows entries) {
     String many =
         entries.rows().size() == 1

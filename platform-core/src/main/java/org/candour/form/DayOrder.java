@@ -7,14 +7,14 @@ import org.candour.criteria.Criterion.AgeAt;
 import org.candour.criteria.Facts;
 
 /**
- * The day of one fact does not lie before that of another.
+ * A constraint that the date of one fact is not before that of another.
  *
- * @param certain whether the framework says so itself. Where it only tests an age on that day it
- *     may still be right: somebody was harmed before birth
+ * @param certain whether the framework states it explicitly. If it is only inferred from an age
+ *     test, the reverse order may be correct, as when a child was harmed before birth
  */
 public record DayOrder(Field earlier, Field later, boolean certain) {
 
-  /** What the facts of a framework say of their order, and what its tests of age come to. */
+  /** Collects the constraints that a framework's facts declare and that its age tests imply. */
   public static Stream<DayOrder> of(Map<String, Field> facts, Stream<AgeAt> ages) {
     return Stream.concat(
             facts.values().stream()
@@ -32,12 +32,13 @@ public record DayOrder(Field earlier, Field later, boolean certain) {
         : Optional.empty();
   }
 
-  /** Whether it speaks of this fact. */
   public boolean isOf(String fact) {
     return earlier.id().equals(fact) || later.id().equals(fact);
   }
 
-  /** Whether these facts go against it, whichever days are meant by what is known in part. */
+  /**
+   * Returns whether the facts violate the constraint for every possible reading of partial dates.
+   */
   public boolean isBroken(Facts facts) {
     return facts
         .of(later.id())
@@ -46,7 +47,9 @@ public record DayOrder(Field earlier, Field later, boolean certain) {
         .orElse(false);
   }
 
-  /** What is wrong, without the days: it may be kept as a mark for ever. */
+  /**
+   * Returns the error message. It omits the dates because it may be stored permanently as a flag.
+   */
   public String says() {
     return "“" + later.label() + "” lies before “" + earlier.label() + "”.";
   }

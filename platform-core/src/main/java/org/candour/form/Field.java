@@ -12,16 +12,16 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * One typed question of a form, or one fact of a case.
+ * A typed question on a form, or a fact of a case.
  *
- * @param personal whether the answer is kept apart from the journal so that it can be lawfully
- *     erased; text always is
- * @param none what an explicit "none" is called; empty: none is not an answer
- * @param open whether a bare yes or no is refused
- * @param parts what is asked of each member of a group; empty for everything else
- * @param ahead whether a date that is a fact of a case may still be to come
- * @param most the most members of a group that one answer may have
- * @param notBefore the fact whose day cannot lie after this one
+ * @param personal whether the answer is stored outside the journal so that it can be lawfully
+ *     erased; always true for text
+ * @param none the label of an explicit "none"; empty if that is not a valid answer
+ * @param open whether a bare yes or no is rejected
+ * @param parts the sub-questions for each member of a group; empty for other kinds
+ * @param ahead whether a date fact may be in the future
+ * @param most the maximum number of group members in one answer
+ * @param notBefore the fact whose date must not be later than this one
  */
 public record Field(
     String id,
@@ -36,10 +36,10 @@ public record Field(
     boolean ahead,
     int most,
     Optional<String> notBefore) {
-  /** The most members of a group that one answer may have, unless the framework says how many. */
+  /** The default maximum number of group members in one answer. */
   public static final int MOST = 20;
 
-  /** The most that a framework may let one answer have: a page asks for all of them. */
+  /** The highest maximum a framework may set, because a page renders inputs for every member. */
   public static final int MOST_EVER = 99;
 
   public Field {
@@ -51,7 +51,7 @@ public record Field(
             || parts.stream().anyMatch(part -> part.field().personal());
   }
 
-  /** A field that is no group, is not answered with none, and takes any text that it takes. */
+  /** Creates a simple field: not a group, with no "none" answer and no open-question check. */
   public Field(
       String id,
       String label,
@@ -62,7 +62,7 @@ public record Field(
     this(id, label, hint, kind, options, personal, Optional.empty(), false, List.of(), false);
   }
 
-  /** A field of which a group has at most {@link #MOST} members. */
+  /** Creates a field whose groups have at most {@link #MOST} members. */
   public Field(
       String id,
       String label,
@@ -78,19 +78,19 @@ public record Field(
         id, label, hint, kind, options, personal, none, open, parts, ahead, MOST, Optional.empty());
   }
 
-  /** The same for a date that may still be to come. */
+  /** Returns a copy that allows future dates. */
   public Field lyingAhead() {
     return new Field(
         id, label, hint, kind, options, personal, none, open, parts, true, most, notBefore);
   }
 
-  /** The same for a group of which one answer may have so many members. */
+  /** Returns a copy with this maximum number of group members. */
   public Field upTo(int members) {
     return new Field(
         id, label, hint, kind, options, personal, none, open, parts, ahead, members, notBefore);
   }
 
-  /** The same with this to help with the answer. */
+  /** Returns a copy with this text appended to the hint. */
   public Field hinting(String words) {
     return new Field(
         id,
@@ -107,7 +107,7 @@ public record Field(
         notBefore);
   }
 
-  /** The same for a date that cannot lie before that of another fact. */
+  /** Returns a copy whose date must not be before that of another fact. */
   public Field notBefore(String fact) {
     return new Field(
         id,
@@ -124,7 +124,7 @@ public record Field(
         Optional.of(fact));
   }
 
-  /** Why this date cannot be known as a fact now; empty when it can. */
+  /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */
   public Optional<Reason> stillToCome(Value value, Instant now) {
     return ahead
         ? Optional.empty()
@@ -145,7 +145,7 @@ public record Field(
                         .toMend("Check the date. Leave it out while it is not known."));
   }
 
-  /** What is wrong with this value as an answer to this question; empty when nothing is. */
+  /** Validates a value as an answer to this question. Empty if it is valid. */
   public Optional<Reason> wrongWith(Value value) {
     Value said = value.open();
     if (said instanceof Value.NotKnown || said instanceof Value.Erased) {
@@ -221,13 +221,13 @@ public record Field(
     return Reason.input(id, "“" + label + "”, entry " + number + ": " + says);
   }
 
-  /** Whether a value says nothing at all. */
+  /** Returns whether the value is blank text or has no rows. */
   static boolean blank(Value value) {
     return (value.open() instanceof Value.Text text && text.text().isBlank())
         || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
   }
 
-  /** The label of one of its options, or the id when it has none. */
+  /** Returns an option's label, or the id if there is no such option. */
   public String labelOf(String option) {
     return options.stream()
         .filter(o -> o.id().equals(option))
@@ -236,7 +236,7 @@ public record Field(
         .orElse(option);
   }
 
-  /** A value in words: a choice by its label, an explicit none by what it is called here. */
+  /** Formats a value for display, using this field's labels for choices and for "none". */
   public String words(Value value) {
     Value said = value.open();
     if (said instanceof Value.Choice choice) {
@@ -256,7 +256,7 @@ public record Field(
         .collect(Collectors.joining(" "));
   }
 
-  /** One member of a group in words. */
+  /** Formats one member of a group for display. */
   public String words(Map<String, Value> row) {
     return parts.stream()
         .map(Part::field)

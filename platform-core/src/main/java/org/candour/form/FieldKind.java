@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.criteria.Value;
 
-/** What a field takes. Every kind also takes "not known". */
+/** The data type of a field. Every kind also accepts "not known". */
 public enum FieldKind {
   YES_NO(Value.YesNo.class, "takes yes, no or not known"),
   CHOICE(Value.Choice.class, "takes one of"),
@@ -21,10 +21,10 @@ public enum FieldKind {
   GROUP(Value.Rows.class, "takes one entry for each"),
   CHRONOLOGY(Value.Rows.class, "takes one entry for each thing that happened");
 
-  /** The longest text of one line, in characters. */
+  /** The maximum length of single-line text, in characters. */
   public static final int LONGEST_TEXT = 200;
 
-  /** The longest narrative, in characters. */
+  /** The maximum length of a narrative, in characters. */
   public static final int LONGEST_NARRATIVE = 20_000;
 
   private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
@@ -38,8 +38,8 @@ public enum FieldKind {
   }
 
   /**
-   * What a text says as an answer; empty when it is none. Pages, interface and examples each write
-   * dates and entries in their own way, and read them themselves.
+   * Parses text as an answer of this kind, or returns empty if it is not one. Dates and rows are
+   * not handled here: the pages, the REST API and framework examples each parse their own format.
    */
   public Optional<Value> read(String text) {
     return switch (this) {
@@ -76,7 +76,7 @@ public enum FieldKind {
         : Typed.length(text) <= LONGEST_NARRATIVE && text.codePoints().noneMatch(FieldKind::unkept);
   }
 
-  /** What ends a line, steers a device, or turns the direction of what is written after it. */
+  /** Detects line breaks, control characters, unpaired surrogates and bidirectional overrides. */
   private static boolean breaksALine(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,
@@ -88,7 +88,7 @@ public enum FieldKind {
     };
   }
 
-  /** A zero byte, and half of a pair, cannot be kept as they are. */
+  /** Detects NUL and unpaired surrogates, which cannot be stored unchanged. */
   private static boolean unkept(int c) {
     return c == 0 || Character.getType(c) == Character.SURROGATE;
   }

@@ -1,4 +1,4 @@
 package org.candour.form;
 
-/** One entry of a coded list. The id is what the journal keeps; the label is what people read. */
+/** One option of a coded list. The journal stores the id; users see the label. */
 public record Option(String id, String label) {}

@@ -1,8 +1,8 @@
 package org.candour.form;
 
 /**
- * One question that is asked of each member of a group.
+ * A question asked of each member of a group.
  *
- * @param needed whether each must have an answer, be it that it is not known
+ * @param needed whether every member needs an answer; "not known" counts as one
  */
 public record Part(Field field, boolean needed) {}

@@ -1,10 +1,10 @@
 package org.candour.form;
 
-/** Text as people type it, and as it comes out of letters and tables that they copy. */
+/** Helpers for text that users type or paste from documents and spreadsheets. */
 public final class Typed {
   private Typed() {}
 
-  /** Without the blanks around it, also those that do not break or are not seen. */
+  /** Strips leading and trailing whitespace, including non-breaking and zero-width spaces. */
   public static String stripped(String text) {
     int from = 0;
     int to = text.length();
@@ -20,12 +20,12 @@ public final class Typed {
   private static boolean isBlank(char c) {
     return Character.isWhitespace(c)
         || Character.isSpaceChar(c)
-        || c == '\u200B' // no width
+        || c == '\u200B' // zero-width
         || c == '\u2060'
         || c == '\uFEFF';
   }
 
-  /** In characters. A line break is one, though browsers send it as two. */
+  /** Returns the length in characters, counting the CRLF that browsers send as one. */
   public static int length(String text) {
     int length = text.length();
     for (int at = text.indexOf("\r\n"); at >= 0; at = text.indexOf("\r\n", at + 2)) {

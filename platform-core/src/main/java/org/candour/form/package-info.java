@@ -1,6 +1,6 @@
 /**
- * Fields of forms, groups and the vocabulary of facts: what may be answered and what is missing.
- * May import criteria, time, rule.
+ * Form fields, groups and the vocabulary of facts: which answers are valid and which are missing.
+ * Depends only on the domain's criteria, time and rule types.
  */
 @NullMarked
 package org.candour.form;

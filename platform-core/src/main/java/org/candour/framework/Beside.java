@@ -3,18 +3,18 @@ package org.candour.framework;
 import java.util.List;
 
 /**
- * One part of a framework that carries several rules.
+ * The additional rules cited by a framework section that carries more than one.
  *
- * @param path where the part stands in the document
- * @param rule the id of the rule it rests on
- * @param others the ids of those it carries besides
+ * @param path the section's path in the document
+ * @param rule the id of its main rule
+ * @param others the ids of its other rules
  */
 public record Beside(String path, String rule, List<String> others) {
   public Beside {
     others = List.copyOf(others);
   }
 
-  /** Whether the part stands at this path or below it. */
+  /** Returns whether the section is at or below this path. */
   public boolean within(String place) {
     return path.equals(place) || path.startsWith(place + ".");
   }

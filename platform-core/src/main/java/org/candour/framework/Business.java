@@ -6,8 +6,8 @@ import org.candour.quorum.vote.Voting;
 import org.candour.rule.Rule;
 
 /**
- * A kind of business that a body settles by rules of its own, such as financial matters. What it
- * leaves out goes by the rules of the body.
+ * A body's own quorum and voting rules for one kind of business, such as financial matters.
+ * Anything not set falls back to the body's general rules.
  */
 public record Business(
     String name,

@@ -12,14 +12,14 @@ import org.candour.quorum.vote.Voting;
 import org.candour.rule.Rule;
 
 /**
- * A body with the rules it meets by. "Not set" is said, never assumed.
+ * A body and the rules for its meetings. A missing rule is reported as "not set", never assumed.
  *
- * @param chairRule the rule of who chairs; empty when the framework sets none
- * @param quorumRule the rule of the quorum; empty when the framework sets none
- * @param votingRule the rule of voting; empty when the framework sets none
- * @param business the kinds of business that have rules of their own, by id
- * @param meetings how often it meets; empty when the framework sets nothing
- * @param agenda what stands on its agenda
+ * @param chairRule the rule on who chairs; empty if not set
+ * @param quorumRule the quorum rule; empty if not set
+ * @param votingRule the voting rule; empty if not set
+ * @param business the kinds of business with their own rules, by id
+ * @param meetings how often the body meets; empty if not set
+ * @param agenda its standing agenda
  */
 public record Constitution(
     Body body,
@@ -36,7 +36,7 @@ public record Constitution(
     meetings = List.copyOf(meetings);
   }
 
-  /** A body that settles all business by the same rules, and of which no more is said. */
+  /** Creates a constitution with no special business, meeting programme or agenda. */
   public Constitution(
       Body body,
       Optional<Rule> chairRule,
@@ -56,7 +56,7 @@ public record Constitution(
         Agenda.notSet());
   }
 
-  /** The rules it meets by for business of this kind; without a kind, its own. */
+  /** Returns the rules for this kind of business, or the general rules if no kind is given. */
   public Constitution on(Optional<String> kind) {
     return kind.map(business::get).map(this::by).orElse(this);
   }

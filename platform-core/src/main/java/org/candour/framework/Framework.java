@@ -39,26 +39,25 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Counting;
 
 /**
- * One partnership's policy in one version. Immutable once published; takes effect on a day
+ * One version of a partnership's policy. It is immutable once published and takes effect on a date
  * (Europe/London).
  *
- * @param assumedCounting says that the counting convention is a reading, for the partnership to
- *     confirm
- * @param bankHolidays the region whose bank holidays are not worked
- * @param words the partnership's own words for shared concepts
- * @param appointmentAsks what may be asked about a person who is to be appointed
- * @param tags what each tag of agencies, posts and seats is called
- * @param beside the rules that parts of it carry beside their own
- * @param rules every rule it states by id, also those about bodies and chairs and those that only
- *     inform
- * @param duties the duties that stand outside any one review, by id, those of bodies among them
- * @param occasions what may happen and ask for something outside a review, by id
- * @param ofCase the duties of the case itself, whatever review follows; empty: there are none
- * @param papers what is drawn from what in a review, and who may see it, by id
- * @param access what it says of who may open a case
- * @param approving the posts whose holders approve changes of the policy; none: not set
- * @param reminders when people are reminded of what they have to do
- * @param retention how long its records are kept
+ * @param assumedCounting present if the counting convention is an interpretation for the
+ *     partnership to confirm
+ * @param bankHolidays the region whose bank holidays are non-working days
+ * @param words the partnership's own terms for shared concepts
+ * @param appointmentAsks the questions that may be asked about an appointee
+ * @param tags the label of each tag used on agencies, posts and seats
+ * @param beside the additional rules cited by its sections
+ * @param rules all rules by id, including those on bodies and chairs and purely informative ones
+ * @param duties the duties outside any one review, including those of bodies, by id
+ * @param occasions the events that trigger duties outside a review, by id
+ * @param ofCase the duties of the case itself, whichever review follows; empty if there are none
+ * @param papers the papers compiled in a review, with their sources and readers, by id
+ * @param access the rules on access to cases
+ * @param approving the posts whose holders approve policy changes; empty if not set
+ * @param reminders when users are reminded of their tasks
+ * @param retention how long records are retained
  */
 public record Framework(
     PartnershipId partnership,
@@ -106,7 +105,7 @@ public record Framework(
     approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
   }
 
-  /** A framework that does not say who approves its changes. */
+  /** Creates a framework with no approvers, the default reminders and no retention rules. */
   public Framework(
       PartnershipId partnership,
       String name,
@@ -162,7 +161,7 @@ public record Framework(
         Retention.notSet());
   }
 
-  /** A framework that asks nothing about whoever is appointed, and nothing outside a review. */
+  /** Creates a framework with no appointment questions and no duties outside reviews. */
   public Framework(
       PartnershipId partnership,
       String name,
@@ -207,7 +206,7 @@ public record Framework(
         Access.notSet());
   }
 
-  /** The same under another number, taking effect on another day. */
+  /** Returns a copy with another version number and effective date. */
   public Framework as(int number, LocalDate from) {
     return new Framework(
         partnership,
@@ -239,18 +238,18 @@ public record Framework(
         retention);
   }
 
-  /** Every type of review, and after them the duties of the case itself. */
+  /** Returns all review types, followed by the duties of the case itself. */
   public List<ReviewType> pathways() {
     return Stream.concat(reviews.values().stream(), ofCase.stream()).toList();
   }
 
-  /** The type of review of this id, or the duties of the case itself. */
+  /** Finds a review type, or the duties of the case itself, by id. */
   public Optional<ReviewType> pathway(String id) {
     return Optional.ofNullable(reviews.get(id))
         .or(() -> ofCase.filter(type -> type.id().equals(id)));
   }
 
-  /** The bodies from whose own calendar something is counted. */
+  /** Returns the ids of the bodies whose meeting calendars are used to calculate deadlines. */
   public Set<String> calendarsRead() {
     Set<String> all = new HashSet<>(calendarsRead(ofCase.stream()));
     all.addAll(
@@ -269,12 +268,12 @@ public record Framework(
         .collect(Collectors.toSet());
   }
 
-  /** What is asked in every review and of the case itself. Several may go by one id. */
+  /** Returns the questions of all pathways. Ids are not necessarily unique. */
   public List<Field> questions() {
     return pathways().stream().flatMap(ReviewType::questions).toList();
   }
 
-  /** The fact of this id, else the first question of that id. */
+  /** Finds the fact with this id, or else the first question with it. */
   public Optional<Field> field(String id) {
     return Optional.ofNullable(facts.get(id))
         .or(
@@ -295,18 +294,17 @@ public record Framework(
         .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
   }
 
-  /** The body of this id. */
   public Optional<Body> body(String id) {
     return Optional.ofNullable(bodies.get(id)).map(Constitution::body);
   }
 
-  /** What owners need to know to say who may act for them. */
+  /** Returns the context needed to resolve who may act for an owner. */
   public Owner.Seats seats(Appointments appointments, Facts facts) {
     Map<String, Body> plain = PartsById.of(bodies).derived("plain", this::plainBodies);
     return new Owner.Seats(register(), plain, appointments, facts, scrutinising());
   }
 
-  /** Its agencies and posts, for words. */
+  /** Returns the agencies and posts, for looking up display names. */
   public Register register() {
     return new Register(List.copyOf(agencies.values()), List.copyOf(posts.values()));
   }
@@ -316,12 +314,12 @@ public record Framework(
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> e.getValue().body()));
   }
 
-  /** The ids of the posts that run the partnership, in its order. */
+  /** Returns the ids of the posts that run the partnership, in framework order. */
   public Set<String> running() {
     return PartsById.of(posts).derived("running", () -> posts(Post::runs));
   }
 
-  /** The ids of the posts that scrutinise it, in its order. */
+  /** Returns the ids of the posts that scrutinise the partnership, in framework order. */
   public Set<String> scrutinising() {
     return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
   }
@@ -336,8 +334,8 @@ public record Framework(
   }
 
   /**
-   * The posts whose holders appoint to this: those named at the post or seat, else at the body of
-   * the seat. Empty where the framework does not say: then the business unit appoints.
+   * Returns the posts whose holders may make this appointment: those named on the post or seat, or
+   * else on the seat's body. If empty, the business unit appoints.
    */
   public Set<String> appointers(Holding holding) {
     return asked(holding)
@@ -349,8 +347,8 @@ public record Framework(
   }
 
   /**
-   * What has to be declared of whoever is to hold this, by id: what is asked of them, and what it
-   * turns on whether they may.
+   * Returns the ids of the declarations required for this appointment: its questions and those that
+   * its exclusions depend on.
    */
   public Set<String> declared(Holding holding) {
     boolean deputy = holding instanceof Deputises;
@@ -368,7 +366,10 @@ public record Framework(
     return ids;
   }
 
-  /** Whoever holds a post sits in its seats, so what those ask is asked too. */
+  /**
+   * Returns the eligibility rules of the seats that come with a post, since they also apply to its
+   * holder.
+   */
   private Stream<Eligibility> carried(Holding holding) {
     return holding instanceof HoldsPost holds
         ? bodies.values().stream()
@@ -381,7 +382,7 @@ public record Framework(
         : Stream.empty();
   }
 
-  /** The posts whose holders appoint to something of which the framework says so. */
+  /** Returns all posts that the framework names as making appointments. */
   public Set<String> appointing() {
     return Stream.concat(
             posts.values().stream().map(Post::eligibility),

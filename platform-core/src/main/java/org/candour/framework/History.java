@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Every published version of one partnership's framework. No two take effect on one day.
+ * All published versions of a partnership's framework. No two take effect on the same day.
  *
- * @param versions those that took effect or will
- * @param everybodyUntil until when, whatever a version said, a case opened for everybody of an
- *     agency that it had to do with; empty: it never did here
- * @param withdrawn those that were withdrawn before their day. They hold from no day; an entry
- *     about a day to come may have been judged by one
+ * @param versions the past, current and future versions
+ * @param everybodyUntil the time until which every member of an involved agency had access to a
+ *     case, whatever the version said; empty if that never applied here
+ * @param withdrawn versions withdrawn before their effective date. They are never in force, but a
+ *     future-dated entry may have been validated against one
  */
 public record History(
     List<Framework> versions, Optional<Instant> everybodyUntil, List<Framework> withdrawn) {
@@ -23,24 +23,24 @@ public record History(
     withdrawn = List.copyOf(withdrawn);
   }
 
-  /** Of a partnership that withdrew no version. */
+  /** Creates a history with no withdrawn versions. */
   public History(List<Framework> versions, Optional<Instant> everybodyUntil) {
     this(versions, everybodyUntil, List.of());
   }
 
-  /** Of a partnership where no case ever opened for everybody of an agency. */
+  /** Creates a history in which agency-wide access to cases never applied. */
   public History(List<Framework> versions) {
     this(versions, Optional.empty());
   }
 
-  /** The version in force on a day. */
+  /** Returns the version in force on a day. */
   public Optional<Framework> on(LocalDate day) {
     return versions.stream()
         .filter(f -> !f.inForceFrom().isAfter(day))
         .reduce((first, second) -> second);
   }
 
-  /** The version of this number. */
+  /** Finds a version by number, including withdrawn versions. */
   public Optional<Framework> version(int number) {
     for (Framework version : versions) {
       if (version.version() == number) {
@@ -50,7 +50,7 @@ public record History(
     return withdrawn.stream().filter(one -> one.version() == number).findFirst();
   }
 
-  /** The number that was given last; 0 for none. */
+  /** Returns the highest version number used, or 0 if there is none. */
   public int newest() {
     return Stream.concat(versions.stream(), withdrawn.stream())
         .mapToInt(Framework::version)

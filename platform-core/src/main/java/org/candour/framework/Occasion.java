@@ -3,11 +3,10 @@ package org.candour.framework;
 import java.util.Optional;
 
 /**
- * Something that happens and asks for something outside the review it happens in, if it happens in
- * one.
+ * An event that triggers a duty outside any review, even if it occurs within one.
  *
- * @param name what happened, in words: "a course ended"
- * @param review the type of review whose opening it is; empty: somebody records it
- * @param step the step of that review whose doing it is, rather than the opening
+ * @param name a description of the event, such as "a course ended"
+ * @param review the review type whose opening is the event; empty if a user records it
+ * @param step the step of that review whose completion is the event, instead of the opening
  */
 public record Occasion(String id, String name, Optional<String> review, Optional<String> step) {}

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of one kind of a framework, by id and in its order. They never change, so what follows
- * from them alone is worked out once: every case asks for it again.
+ * An immutable, ordered map of one kind of framework element by id. It caches derived values,
+ * because every case needs them.
  */
 final class PartsById<T> extends AbstractMap<String, T> {
   private final Map<String, T> byId;
@@ -28,7 +28,10 @@ final class PartsById<T> extends AbstractMap<String, T> {
     return parts instanceof PartsById<T> already ? already : new PartsById<>(parts);
   }
 
-  /** What follows from these parts and nothing else, under a name that stands for it alone. */
+  /**
+   * Computes and caches a value that depends only on these elements. The name must be unique to
+   * that value.
+   */
   @SuppressWarnings("unchecked")
   <R> R derived(String name, Supplier<R> how) {
     return (R) derived.computeIfAbsent(name, unused -> how.get());

@@ -1,4 +1,7 @@
-/** One partnership's policy in one version, and its history. May import all above. */
+/**
+ * A partnership's policy as an immutable, versioned framework, and the history of its versions. May
+ * depend on the domain packages that define a framework's sections.
+ */
 @NullMarked
 package org.candour.framework;
 

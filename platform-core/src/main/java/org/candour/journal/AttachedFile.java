@@ -3,23 +3,24 @@ package org.candour.journal;
 import java.util.Optional;
 
 /**
- * A file as an entry speaks of it. What it is called and the hash of what it says are answers of
- * the entry, since both can be erased.
+ * The metadata of a file in a journal entry. Its name and content hash are stored as answers of the
+ * entry, so that both can be erased.
  *
- * @param type what it is by its own bytes, such as {@code application/pdf}; empty where withheld
- * @param length in bytes
- * @param sealed SHA-256 of the file as it is kept, encrypted; in hex
- * @param replaces the place of the entry with the version before this one
+ * @param type the media type detected from the content, such as {@code application/pdf}; empty if
+ *     withheld
+ * @param length the size in bytes
+ * @param sealed the SHA-256 of the encrypted file as stored, in hex
+ * @param replaces the sequence number of the entry with the previous version
  */
 public record AttachedFile(
     String id, String type, long length, String sealed, Optional<Long> replaces) {
-  /** The answer that says what the file is called. */
+  /** The answer key for the file name. */
   public static final String NAME = "file";
 
-  /** The answer that holds SHA-256 of the file as it was sent, in hex. */
+  /** The answer key for the SHA-256 of the file as uploaded, in hex. */
   public static final String HASH = "sha256";
 
-  /** That there is a file, and nothing more of it. */
+  /** Returns a placeholder that reveals only that a file exists. */
   public static AttachedFile withheld() {
     return new AttachedFile("", "", 0, "", Optional.empty());
   }

@@ -1,12 +1,15 @@
 package org.candour.journal;
 
-/** How an entry came about: done through the service, or a report of what happened elsewhere. */
+/**
+ * How an entry arose: as an action in the service, or as a report of something that happened
+ * elsewhere.
+ */
 public enum Basis {
-  /** Done through the service now. Refused when a rule refuses it. */
+  /** Done in the service. Refused if it breaks a blocking rule. */
   ACT,
   /**
-   * Happened elsewhere and typed up. Recorded always; without effect when it broke a rule that
-   * would have refused it.
+   * Happened elsewhere and was entered later. Always recorded, but has no effect if it broke a
+   * blocking rule.
    */
   REPORT
 }

@@ -6,23 +6,22 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The hash chain of a journal: SHA-256 over the previous hash, where the entry stands, and the
- * bytes as stored.
+ * The hash chain of a journal. Each link is the SHA-256 of the previous hash, the entry's position
+ * and its stored bytes.
  */
 public final class Chain {
-  /** What the first entry of every journal follows. */
   private static final byte[] START = new byte[32];
 
   private Chain() {}
 
-  /** The hash that the first entry names as its predecessor: 32 zero bytes. */
+  /** Returns the predecessor hash of a journal's first entry: 32 zero bytes. */
   public static byte[] start() {
     return START.clone();
   }
 
   /**
-   * The hash of an entry. The partnership and the subject are hashed too, so that an entry cannot
-   * move between journals.
+   * Calculates an entry's hash. It covers the partnership and subject, so an entry cannot be moved
+   * to another journal.
    */
   public static byte[] next(
       byte[] previous, String partnership, String subject, long place, int format, byte[] stored) {
@@ -34,7 +33,7 @@ public final class Chain {
     return digest.digest(stored);
   }
 
-  /** SHA-256 over salt and content: what the journal holds in place of a personal value. */
+  /** Calculates the salted SHA-256 that the journal stores instead of a personal value. */
   public static byte[] commitment(byte[] salt, byte[] content) {
     MessageDigest digest = sha256();
     digest.update(salt);

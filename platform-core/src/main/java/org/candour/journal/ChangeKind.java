@@ -18,8 +18,8 @@ import org.candour.journal.Happening.StepDone;
 import org.candour.journal.Happening.ValuesErased;
 
 /**
- * What kind of change of a case an entry is, as other programs are told of it. A code is never
- * taken away, and a new kind of entry is one of these.
+ * The categories of case change reported to API clients and webhooks. Codes are never removed, and
+ * new event types map to an existing category.
  */
 public enum ChangeKind {
   CASE_REFERRED("A case is referred"),
@@ -36,17 +36,19 @@ public enum ChangeKind {
     this.says = says;
   }
 
-  /** In words. */
   public String says() {
     return says;
   }
 
-  /** As programs read it. */
+  /** Returns the code published to API clients. */
   public String code() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** What was recorded together comes to these; a referral is one thing with all that it says. */
+  /**
+   * Classifies events that were recorded together. A referral counts as one change, whatever it
+   * contains.
+   */
   public static Set<ChangeKind> of(List<Happening> together) {
     Set<ChangeKind> kinds = EnumSet.noneOf(ChangeKind.class);
     together.forEach(what -> kinds.add(of(what)));

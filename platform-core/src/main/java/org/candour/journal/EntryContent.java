@@ -1,4 +1,4 @@
 package org.candour.journal;
 
-/** What is hashed of an entry. */
+/** The part of an entry that is hashed. */
 public record EntryContent(Stamp stamp, Happening what, Verdict verdict) {}

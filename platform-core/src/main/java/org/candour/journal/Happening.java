@@ -14,37 +14,38 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * What an entry says happened. It names steps, options, facts and reviews by id only; free answers
- * are values that the one write path turns into commitments where they are personal. This file is
- * the whole vocabulary of the record.
+ * An event recorded in a journal. This file defines every event type.
+ *
+ * <p>Events refer to steps, options, facts and reviews by id only. Free-form answers are values,
+ * which the single write path replaces with salted hashes if they are personal.
  */
 public sealed interface Happening {
-  /** Answers it carries, by field id. */
+  /** Returns the event's answers by field id. */
   default Map<String, Value> answers() {
     return Map.of();
   }
 
-  /** The same with these answers: how personal values are put in and taken out. */
+  /** Returns a copy with these answers. Used to extract and restore personal values. */
   default Happening answering(Map<String, Value> answers) {
     return this;
   }
 
-  /** The meeting it rests on, when it was done at one. */
+  /** Returns the sitting at which this happened, if any. */
   default Optional<Sitting> restsOn() {
     return Optional.empty();
   }
 
-  /** The file that it attaches, when it attaches one. */
+  /** Returns the attached file, if any. */
   default Optional<AttachedFile> attaches() {
     return Optional.empty();
   }
 
-  // --- in the journal of a case ---
+  // --- Case journal ---
 
-  /** A case begins: an incident and its subjects. */
+  /** A case was opened for an incident and its subjects. */
   record CaseOpened(String reference) implements Happening {}
 
-  /** Facts became known, or are said to be not known. */
+  /** Facts were recorded, or marked as not known. */
   record FactsRecorded(Map<String, Value> answers) implements Happening {
     public FactsRecorded {
       answers = Map.copyOf(answers);
@@ -57,8 +58,8 @@ public sealed interface Happening {
   }
 
   /**
-   * A referral was received and a review of this type began. Its happened time is the receipt of
-   * the referral.
+   * A referral was received and a review of this type began. The event time is when the referral
+   * was received.
    */
   record ReviewOpened(String review, String type, String agency, Map<String, Value> answers)
       implements Happening {
@@ -72,7 +73,7 @@ public sealed interface Happening {
     }
   }
 
-  /** These agencies are asked for what they hold. */
+  /** These agencies are asked for the information they hold. */
   record AgenciesNamed(String review, Set<String> agencies) implements Happening {
     public AgenciesNamed {
       agencies = Set.copyOf(agencies);
@@ -80,11 +81,11 @@ public sealed interface Happening {
   }
 
   /**
-   * Agencies that owe something in a step were asked for it besides: by a day of their own, with
-   * words of the business unit, which are an answer, or once more.
+   * A further request was sent to agencies that owe something in a step: with its own deadline,
+   * with a message from the business unit (stored as an answer), or as a reminder.
    *
-   * @param by the last day; empty: as before
-   * @param again whether it reminds them
+   * @param by the deadline; empty if unchanged
+   * @param again whether it is a reminder
    */
   record AgenciesAsked(
       String review,
@@ -94,7 +95,7 @@ public sealed interface Happening {
       boolean again,
       Map<String, Value> answers)
       implements Happening {
-    /** The answer that holds the words. */
+    /** The answer key for the message. */
     public static final String WORDS = "words";
 
     public AgenciesAsked {
@@ -109,9 +110,9 @@ public sealed interface Happening {
   }
 
   /**
-   * A notice was sent by mail. The step is done once the mail has gone to all of them.
+   * A notice was sent by email. The step is complete once the email has gone to every recipient.
    *
-   * @param to whom it goes
+   * @param to the recipients
    */
   record NoticeSent(String review, String step, Set<PersonId> to) implements Happening, OnStep {
     public NoticeSent {
@@ -120,12 +121,13 @@ public sealed interface Happening {
   }
 
   /**
-   * A duty was done.
+   * A duty was completed.
    *
-   * @param agency whose duty, where each involved agency owes one
-   * @param answer how, where the framework lists the answers (a return, nothing held, not involved)
-   * @param writtenBy who wrote it, where somebody else of the agency had to agree and sent it
-   * @param notice the place of the entry that sent it, where it is a notice that went by mail
+   * @param agency the agency that owed it, if each involved agency owes one
+   * @param answer the outcome, if the framework lists outcomes (a return, nothing held, not
+   *     involved)
+   * @param writtenBy the author, if a colleague had to approve and submit it
+   * @param notice the sequence number of the entry that sent it, for an emailed notice
    */
   record StepDone(
       String review,
@@ -140,7 +142,7 @@ public sealed interface Happening {
       answers = Map.copyOf(answers);
     }
 
-    /** A duty that was done by no mail. */
+    /** Creates the event for a duty that was not completed by email. */
     public StepDone(
         String review,
         String step,
@@ -151,7 +153,10 @@ public sealed interface Happening {
       this(review, step, agency, answer, answers, writtenBy, Optional.empty());
     }
 
-    /** A notice that went by mail to everybody it goes to, sent by the entry at this place. */
+    /**
+     * Creates the event for a notice emailed to all its recipients by the entry with this sequence
+     * number.
+     */
     public static StepDone byMail(String review, String step, long notice) {
       return new StepDone(
           review,
@@ -163,7 +168,7 @@ public sealed interface Happening {
           Optional.of(notice));
     }
 
-    /** A duty to which nobody else had to agree. */
+    /** Creates the event for a duty that needed no approval. */
     public StepDone(
         String review,
         String step,
@@ -179,7 +184,7 @@ public sealed interface Happening {
     }
   }
 
-  /** A meeting that is to decide was set for a day: a plan, which may lie ahead. */
+  /** A meeting was scheduled to make a decision. The date may be in the future. */
   record SittingPlanned(
       String review,
       String step,
@@ -199,16 +204,14 @@ public sealed interface Happening {
     }
   }
 
-  /**
-   * A day was set on which a step is to be done: a plan, which may lie ahead. The last one counts.
-   */
+  /** A date was planned for a step, possibly in the future. The latest plan applies. */
   record DayPlanned(String review, String step, When on) implements Happening, OnStep {}
 
   /**
-   * A decision.
+   * A decision was made.
    *
-   * @param sitting the meeting it rests on, when a body decided
-   * @param adopts the place of an earlier report without effect that this decision adopts
+   * @param sitting the sitting, if a body decided
+   * @param adopts the sequence number of an earlier report without effect that this decision adopts
    */
   record DecisionMade(
       String review,
@@ -234,9 +237,9 @@ public sealed interface Happening {
   }
 
   /**
-   * An endorser answered: agreed, challenged, endorsed, accepted.
+   * An endorser responded: agreed, challenged, endorsed or accepted.
    *
-   * @param sitting the meeting it rests on, when a body answered at one
+   * @param sitting the sitting, if a body responded at a meeting
    */
   record EndorsementGiven(
       String review,
@@ -249,7 +252,7 @@ public sealed interface Happening {
       answers = Map.copyOf(answers);
     }
 
-    /** An answer that rests on no meeting. */
+    /** Creates an endorsement given outside a meeting. */
     public EndorsementGiven(
         String review, String step, String outcome, Map<String, Value> answers) {
       this(review, step, outcome, answers, Optional.empty());
@@ -266,7 +269,7 @@ public sealed interface Happening {
     }
   }
 
-  /** A time limit was extended to the end of this day. */
+  /** A deadline was extended to the end of this day. */
   record Extended(
       String review, String step, String rule, LocalDate until, Map<String, Value> answers)
       implements Happening, OnStep {
@@ -280,7 +283,7 @@ public sealed interface Happening {
     }
   }
 
-  /** Those who are to decide do not agree: the question goes up the ladder. */
+  /** The decision makers disagree, so the question enters the escalation path. */
   record DisagreementRaised(
       String review, String step, Map<String, Value> answers, Optional<Sitting> sitting)
       implements Happening, OnStep {
@@ -300,10 +303,10 @@ public sealed interface Happening {
   }
 
   /**
-   * The question went up to the next rung.
+   * The question was escalated to the next level.
    *
-   * @param rung the number of the rung it came to, from 1
-   * @param sitting the meeting at which a body let it go up; empty when nobody met for it
+   * @param rung the level reached, starting at 1
+   * @param sitting the sitting at which a body escalated it; empty if there was no meeting
    */
   record DisagreementEscalated(
       String review, String step, int rung, Map<String, Value> answers, Optional<Sitting> sitting)
@@ -324,12 +327,12 @@ public sealed interface Happening {
   }
 
   /**
-   * The rung that the question had reached settled it with this option, which stands as the
-   * decision.
+   * The current escalation level settled the question, and its option becomes the decision.
    *
-   * @param sitting the meeting it rests on, when a body settled it; empty in entries written before
-   *     bodies settled at their meetings
-   * @param adopts the place of an earlier report without effect that this settlement adopts
+   * @param sitting the sitting, if a body settled it; empty in entries written before bodies
+   *     settled at meetings
+   * @param adopts the sequence number of an earlier report without effect that this settlement
+   *     adopts
    */
   record DisagreementSettled(
       String review,
@@ -355,17 +358,16 @@ public sealed interface Happening {
   }
 
   /**
-   * An earlier entry was wrong.
+   * An earlier entry was corrected.
    *
-   * @param place the entry it corrects
-   * @param field the answer it replaces, or {@code happened} for when it happened, or {@code
-   *     withdrawn}
+   * @param place the sequence number of that entry
+   * @param field the answer replaced, {@code happened} for the event time, or {@code withdrawn}
    */
   record Corrected(long place, String field, Map<String, Value> answers) implements Happening {
-    /** The field name under which a correction replaces when something happened. */
+    /** The field name for a correction of the event time. */
     public static final String HAPPENED = "happened";
 
-    /** The field name under which a correction says that the entry never happened. */
+    /** The field name for a correction stating that the event never happened. */
     public static final String WITHDRAWN = "withdrawn";
 
     public Corrected {
@@ -379,17 +381,17 @@ public sealed interface Happening {
   }
 
   /**
-   * A personal value that was erased.
+   * One erased personal value.
    *
-   * @param place the entry that commits to it
-   * @param field the answer it was
-   * @param value its id
+   * @param place the sequence number of the entry that holds its hash
+   * @param field the id of the answer
+   * @param value the id of the value
    */
   record Erasure(long place, String field, String value) {}
 
   /**
-   * Personal values of this journal were lawfully erased, for good. The answers say why, and may be
-   * erased themselves.
+   * Personal values of this journal were lawfully and permanently erased. The answers give the
+   * reason and can be erased in turn.
    */
   record ValuesErased(List<Erasure> erased, Map<String, Value> answers) implements Happening {
     /**
@@ -408,17 +410,17 @@ public sealed interface Happening {
     }
   }
 
-  /** An attendance that a decision of this case rests on was corrected in the body's journal. */
+  /** The attendance behind a decision in this case was corrected in the body's journal. */
   record AttendanceCorrected(
       String review, String step, String body, String meeting, String item, Sitting sitting)
       implements Happening, OnStep {}
 
-  /** What a scrutineer says of a case. It binds nobody; a challenge asks to be answered. */
+  /** A scrutineer's note on a case. It is not binding, but a challenge expects a response. */
   record ScrutinyNoted(Note note, Map<String, Value> answers) implements Happening {
-    /** The question under which the text of a note, or of an answer to one, is kept. */
+    /** The answer key for the text of a note or of a response to one. */
     public static final String TEXT = "text";
 
-    /** What sort of note. */
+    /** The kind of note. */
     public enum Note {
       OBSERVATION,
       CHALLENGE,
@@ -436,9 +438,9 @@ public sealed interface Happening {
   }
 
   /**
-   * A challenge of a scrutineer was answered.
+   * A scrutineer's challenge was answered.
    *
-   * @param place the entry of the challenge
+   * @param place the sequence number of the challenge
    */
   record ChallengeAnswered(long place, Map<String, Value> answers) implements Happening {
     public ChallengeAnswered {
@@ -452,11 +454,11 @@ public sealed interface Happening {
   }
 
   /**
-   * A member of a body agreed, for their own part, to what the body is to say. Once as many have as
-   * its rule asks, the body has said it.
+   * One member approved a proposed act of their body. It takes effect once as many members have
+   * approved as the body's rule requires.
    *
-   * @param to the outcome, the option, or the rule of the limit that is to be longer
-   * @param until the day up to which more time is given; empty for everything else
+   * @param to the outcome, the option, or the rule of the deadline to extend
+   * @param until the new deadline for an extension; otherwise empty
    */
   record Agreed(
       String review,
@@ -466,7 +468,7 @@ public sealed interface Happening {
       Optional<LocalDate> until,
       Map<String, Value> answers)
       implements Happening, OnStep {
-    /** What the body is to do. */
+    /** The proposed act. */
     public enum Act {
       ENDORSE,
       EXTEND,
@@ -477,13 +479,13 @@ public sealed interface Happening {
       answers = Map.copyOf(answers);
     }
 
-    /** What a member agrees to so that the body gives this answer. */
+    /** Creates a member's approval of this endorsement. */
     public static Agreed to(EndorsementGiven its) {
       return new Agreed(
           its.review(), its.step(), Act.ENDORSE, its.outcome(), Optional.empty(), its.answers());
     }
 
-    /** What a member agrees to so that the body gives this time. */
+    /** Creates a member's approval of this extension. */
     public static Agreed to(Extended its) {
       return new Agreed(
           its.review(),
@@ -494,13 +496,16 @@ public sealed interface Happening {
           its.answers());
     }
 
-    /** What a member agrees to so that the body settles it so. */
+    /** Creates a member's approval of this settlement. */
     public static Agreed to(DisagreementSettled its) {
       return new Agreed(
           its.review(), its.step(), Act.SETTLE, its.option(), Optional.empty(), its.answers());
     }
 
-    /** What the body says once enough have agreed; nothing where a day is missing. */
+    /**
+     * Returns the event to record once enough members have approved. Empty for a grant without a
+     * date.
+     */
     public Optional<Happening> said() {
       return switch (act) {
         case ENDORSE -> Optional.of(new EndorsementGiven(review, step, to, answers));
@@ -519,21 +524,21 @@ public sealed interface Happening {
   }
 
   /**
-   * Somebody says whether what was recorded of a meeting is right. Of the chair of that meeting, or
-   * of the business unit, it confirms what a member recorded.
+   * A user stated whether the record of a meeting is correct. From the meeting's chair or the
+   * business unit, this confirms what a member recorded.
    *
-   * @param place the entry that rests on the meeting
+   * @param place the sequence number of the entry based on the meeting
    */
   record RecordAnswered(long place, Answer answer, Map<String, Value> answers)
       implements Happening {
-    /** What they say of it. */
+    /** The user's response. */
     public enum Answer {
       RIGHT,
-      /** It is right, says the chair of that meeting or the business unit, so that it counts. */
+      /** Confirmed by the meeting's chair or the business unit, so the record takes effect. */
       CONFIRMED,
-      /** They are recorded as present, and were not there. */
+      /** The user is recorded as present but did not attend. */
       NOT_THERE,
-      /** Their vote was another, or they did not agree. */
+      /** The user voted differently or did not agree. */
       VOTED_OTHERWISE
     }
 
@@ -547,14 +552,14 @@ public sealed interface Happening {
     }
   }
 
-  /** A meeting that was to decide is not held for it: what was planned is planned no more. */
+  /** A meeting scheduled for this decision will no longer take it, which cancels the plan. */
   record SittingCalledOff(String review, String step, String body, String meeting, String item)
       implements Happening, OnStep {}
 
   /**
-   * The case was opened by mistake. It stays in the record, and is owed nothing more.
+   * The case was opened by mistake. It stays in the audit trail, but nothing more is due.
    *
-   * @param instead the reference of the case that it was opened beside, when there are two of one
+   * @param instead the reference of the case that it duplicates, if any
    */
   record CaseSetAside(Optional<String> instead, Map<String, Value> answers) implements Happening {
     public CaseSetAside {
@@ -568,11 +573,11 @@ public sealed interface Happening {
   }
 
   /**
-   * From here on the case goes by another version of the framework. What was judged stays judged by
-   * its own; what is open is reckoned by this one.
+   * The case was migrated to another framework version. Existing entries keep their verdicts; open
+   * work is calculated with the new version.
    *
-   * @param version the version it goes by
-   * @param reviews those that were open; one that had ended stays with the version it ended by
+   * @param version the new version
+   * @param reviews the reviews that were open; ended reviews keep the version they ended under
    */
   record GoesByVersion(int version, Set<String> reviews) implements Happening {
     public GoesByVersion {
@@ -581,10 +586,10 @@ public sealed interface Happening {
   }
 
   /**
-   * A file was attached to the case, or to what is done in one of its steps.
+   * A file was attached to the case or to one of its steps.
    *
-   * @param review the review of that step; empty for the case as a whole
-   * @param agency whose file it is, where each involved agency owes an answer
+   * @param review the step's review; empty for the case as a whole
+   * @param agency the agency that owns the file, if each involved agency owes a response
    */
   record FileAttached(
       Optional<String> review,
@@ -597,7 +602,7 @@ public sealed interface Happening {
       answers = Map.copyOf(answers);
     }
 
-    /** The step that it belongs to. */
+    /** Returns the step that the file belongs to, if any. */
     public Optional<StepOf> of() {
       return review.flatMap(its -> step.map(one -> new StepOf(its, one)));
     }
@@ -607,7 +612,7 @@ public sealed interface Happening {
       return Optional.of(file);
     }
 
-    /** The same where nothing of the file is told. */
+    /** Returns a copy with all file details withheld. */
     public FileAttached withheld() {
       return new FileAttached(review, step, agency, AttachedFile.withheld(), Map.of());
     }
@@ -618,18 +623,18 @@ public sealed interface Happening {
     }
   }
 
-  // --- in the journal of a case: what is to change after a review ---
+  // --- Case journal: recommendations and actions ---
 
   /**
-   * A review recommends something.
+   * A review made a recommendation.
    *
-   * @param recommendation its id in the case
-   * @param step what it came from; empty: nothing that the framework has
+   * @param recommendation its id within the case
+   * @param step the step it came from; empty if it came from no framework step
    */
   record Recommended(
       String recommendation, String review, Optional<String> step, Map<String, Value> answers)
       implements Happening {
-    /** The answer that says what. */
+    /** The answer key for the action's description. */
     public static final String TEXT = "what-is-recommended";
 
     public Recommended {
@@ -643,13 +648,13 @@ public sealed interface Happening {
   }
 
   /**
-   * An agency is to do something by a day.
+   * An action was agreed, with an agency and a deadline.
    *
-   * @param action its id in the case
-   * @param step what it came from; empty: nothing that the framework has
-   * @param recommendation the one that it answers
-   * @param person who of the agency is to do it; empty: the agency says who
-   * @param by the last day
+   * @param action its id within the case
+   * @param step the step it came from; empty if it came from no framework step
+   * @param recommendation the recommendation it addresses
+   * @param person the assignee; empty if the agency is to choose
+   * @param by the deadline
    */
   record ActionAgreed(
       String action,
@@ -661,7 +666,7 @@ public sealed interface Happening {
       LocalDate by,
       Map<String, Value> answers)
       implements Happening, OnAction {
-    /** The answer that says what. */
+    /** The answer key for the action's description. */
     public static final String TEXT = "what-is-to-be-done";
 
     public ActionAgreed {
@@ -674,13 +679,13 @@ public sealed interface Happening {
     }
   }
 
-  /** How far an action has come. The answer says what was done, and what has changed by it. */
+  /** Progress on an action was reported. The answer describes what was done and its impact. */
   record ActionReported(String action, Progress progress, Map<String, Value> answers)
       implements Happening, OnAction {
-    /** The answer that says it. */
+    /** The answer key for the report's text. */
     public static final String TEXT = "what-was-done";
 
-    /** How far. */
+    /** The reported status. */
     public enum Progress {
       UNDER_WAY,
       DONE,
@@ -697,7 +702,7 @@ public sealed interface Happening {
     }
   }
 
-  /** From now on an action is of this agency and person, and has this last day. */
+  /** An action's agency, assignee or deadline was changed to these values. */
   record ActionChanged(
       String action,
       String agency,
@@ -715,7 +720,7 @@ public sealed interface Happening {
     }
   }
 
-  /** What was reported of an action was accepted, or it is open again. */
+  /** The report on an action was accepted, or the action was reopened. */
   record ActionAnswered(String action, boolean accepted, Map<String, Value> answers)
       implements Happening, OnAction {
     public ActionAnswered {
@@ -728,29 +733,26 @@ public sealed interface Happening {
     }
   }
 
-  /** Whoever owes these actions was reminded of them. */
+  /** The owners of these actions were sent a reminder. */
   record ActionsReminded(Set<String> actions) implements Happening {
     public ActionsReminded {
       actions = Set.copyOf(actions);
     }
   }
 
-  // --- in the journal of a case: who may open it ---
+  // --- Case journal: access ---
 
   /**
-   * Somebody answers for an agency in this case, which opens for them.
+   * A person now represents an agency in this case and so has access to it.
    *
-   * @param contact whether they are the agency's contact, who names the others
+   * @param contact whether they are the agency's contact, who nominates its other representatives
    */
   record TakesPart(String agency, PersonId person, boolean contact) implements Happening {}
 
-  /** Somebody answers for an agency in this case no longer. */
+  /** A person no longer represents an agency in this case. */
   record TakesPartNoLonger(String agency, PersonId person) implements Happening {}
 
-  /**
-   * Somebody has a conflict of interest in the case: from then on it is closed to them, whatever
-   * they hold.
-   */
+  /** A person has a conflict of interest and loses access to the case, whatever their roles. */
   record ConflictDeclared(PersonId person, Map<String, Value> answers) implements Happening {
     public ConflictDeclared {
       answers = Map.copyOf(answers);
@@ -762,7 +764,7 @@ public sealed interface Happening {
     }
   }
 
-  /** A conflict of interest that was declared has ended. */
+  /** A declared conflict of interest has ended. */
   record ConflictEnded(PersonId person, Map<String, Value> answers) implements Happening {
     public ConflictEnded {
       answers = Map.copyOf(answers);
@@ -774,14 +776,17 @@ public sealed interface Happening {
     }
   }
 
-  /** Somebody declared what the framework asks before papers are shown, by the ids there. */
+  /**
+   * A person made the declarations that the framework requires before papers are shown, identified
+   * by their framework ids.
+   */
   record DeclarationsMade(PersonId person, Set<String> declarations) implements Happening {
     public DeclarationsMade {
       declarations = Set.copyOf(declarations);
     }
   }
 
-  /** Somebody asked to open the case. The reason is a personal value. */
+  /** A person requested access to the case. The reason is a personal value. */
   record AccessAsked(PersonId person, Map<String, Value> answers) implements Happening {
     public AccessAsked {
       answers = Map.copyOf(answers);
@@ -793,7 +798,9 @@ public sealed interface Happening {
     }
   }
 
-  /** They may, up to and with this day (Europe/London). Then it has expired; no entry says so. */
+  /**
+   * Access was granted up to and including this day (Europe/London). No entry records its expiry.
+   */
   record AccessGiven(PersonId person, LocalDate until, Map<String, Value> answers)
       implements Happening {
     public AccessGiven {
@@ -806,7 +813,7 @@ public sealed interface Happening {
     }
   }
 
-  /** They may not. */
+  /** An access request was refused. */
   record AccessRefused(PersonId person, Map<String, Value> answers) implements Happening {
     public AccessRefused {
       answers = Map.copyOf(answers);
@@ -819,19 +826,19 @@ public sealed interface Happening {
   }
 
   /**
-   * A member of a body that answers requests agreed to this answer, for their own part. Once as
-   * many have as its rule asks, the body has given it.
+   * One member approved a response of their body to an access request. It takes effect once as many
+   * members have approved as the body's rule requires.
    *
-   * @param until up to and with what day somebody is to open the case; empty for everything else
+   * @param until the last day of access for a grant; otherwise empty
    */
   record AnswerAgreed(
       PersonId person, Reply act, Optional<LocalDate> until, Map<String, Value> answers)
       implements Happening {
-    /** What is to be said of somebody who asked. */
+    /** The proposed response to the request. */
     public enum Reply {
       GIVE,
       REFUSE,
-      /** What was given is to be taken back. */
+      /** Revoke access that was granted. */
       END
     }
 
@@ -840,7 +847,10 @@ public sealed interface Happening {
       answers = Map.copyOf(answers);
     }
 
-    /** What the body says once enough have agreed; nothing where a day is missing. */
+    /**
+     * Returns the event to record once enough members have approved. Empty for a grant without a
+     * date.
+     */
     public Optional<Happening> said() {
       return switch (act) {
         case GIVE -> until.map(day -> new AccessGiven(person, day, answers));
@@ -849,7 +859,7 @@ public sealed interface Happening {
       };
     }
 
-    /** Whether it is to come to the same, for whatever reason. */
+    /** Returns whether both propose the same response, ignoring the reasons given. */
     public boolean isSame(AnswerAgreed other) {
       return answering(other.answers()).equals(other);
     }
@@ -860,7 +870,7 @@ public sealed interface Happening {
     }
   }
 
-  /** What was given was taken back before its last day. */
+  /** Access was revoked before its last day. */
   record AccessEnded(PersonId person, Map<String, Value> answers) implements Happening {
     public AccessEnded {
       answers = Map.copyOf(answers);
@@ -872,21 +882,21 @@ public sealed interface Happening {
     }
   }
 
-  // --- in any journal: how long a record is kept ---
+  // --- Any journal: retention ---
 
-  /** What is said of how long a record is kept: the case, a meeting of the body, or a person. */
+  /** A retention event for one record: a case, a body's meeting or a person. */
   sealed interface OfRecord permits HoldPlaced, HoldLifted, RetentionEnded {
-    /** The answer that says why. */
+    /** The answer key for the reason. */
     String REASON = "reason";
 
-    /** The meeting, in the journal of a body. */
+    /** Returns the meeting, for an event in a body's journal. */
     Optional<String> meeting();
 
-    /** The person, in the journal of a partnership. */
+    /** Returns the person, for an event in a partnership's journal. */
     Optional<PersonId> person();
   }
 
-  /** Nothing of the record is erased until the hold is lifted. */
+  /** A hold was placed. Nothing in the record is erased until it is lifted. */
   record HoldPlaced(Optional<String> meeting, Optional<PersonId> person, Map<String, Value> answers)
       implements Happening, OfRecord {
     public HoldPlaced {
@@ -899,7 +909,7 @@ public sealed interface Happening {
     }
   }
 
-  /** The hold on the record stands no longer. */
+  /** The hold on the record was lifted. */
   record HoldLifted(Optional<String> meeting, Optional<PersonId> person, Map<String, Value> answers)
       implements Happening, OfRecord {
     public HoldLifted {
@@ -912,19 +922,19 @@ public sealed interface Happening {
     }
   }
 
-  /** The record was past its time. The entry after this erases what was personal in it. */
+  /** The record's retention period ended. The next entry erases its personal data. */
   record RetentionEnded(Optional<String> meeting, Optional<PersonId> person)
       implements Happening, OfRecord {}
 
-  // --- in the journal of a body ---
+  // --- Body journal ---
 
   /** A meeting was called. */
   record MeetingCalled(String meeting, When startsAt, Mode mode) implements Happening {}
 
-  /** A meeting is to be at another time. */
+  /** A meeting was rescheduled. */
   record MeetingMoved(String meeting, When startsAt) implements Happening {}
 
-  /** A meeting is not held. */
+  /** A meeting was cancelled. */
   record MeetingCalledOff(String meeting, Map<String, Value> answers) implements Happening {
     public MeetingCalledOff {
       answers = Map.copyOf(answers);
@@ -937,11 +947,11 @@ public sealed interface Happening {
   }
 
   /**
-   * How people join a meeting online from now on. The address is the answer {@link #LINK}; not
-   * known: there is none any more.
+   * A meeting's online joining link was set. The URL is the answer {@link #LINK}; "not known"
+   * removes it.
    */
   record MeetingLinked(String meeting, Map<String, Value> answers) implements Happening {
-    /** The answer that holds the address. */
+    /** The answer key for the URL. */
     public static final String LINK = "link";
 
     public MeetingLinked {
@@ -955,16 +965,16 @@ public sealed interface Happening {
   }
 
   /**
-   * Somebody who is invited to a meeting said whether they come.
+   * An invitee said whether they will attend.
    *
-   * @param deputy who comes in their place
+   * @param deputy the person attending in their place
    */
   record MeetingAnswered(String meeting, PersonId person, boolean comes, Optional<PersonId> deputy)
       implements Happening {}
 
   /**
-   * Minutes of a meeting were sent to whoever chaired it. What the record says in them is as it was
-   * known then; the answers are what was written besides, by part.
+   * Minutes were sent to the meeting's chair. They reflect the journal as it was at that time; the
+   * answers hold the additional text, by section.
    */
   record MinutesSent(String meeting, PersonId chair, Map<String, Value> answers)
       implements Happening {
@@ -979,15 +989,15 @@ public sealed interface Happening {
   }
 
   /**
-   * Whoever chaired the meeting confirmed its minutes, or sent them back with a word.
+   * The chair confirmed the minutes or returned them with a comment.
    *
-   * @param place the entry that sent them
-   * @param hash of that entry, in hex
+   * @param place the sequence number of the entry that sent them
+   * @param hash that entry's hash, in hex
    */
   record MinutesAnswered(
       String meeting, long place, String hash, boolean confirmed, Map<String, Value> answers)
       implements Happening {
-    /** The answer that holds the word. */
+    /** The answer key for the comment. */
     public static final String REASON = "reason";
 
     public MinutesAnswered {
@@ -1000,7 +1010,7 @@ public sealed interface Happening {
     }
   }
 
-  /** A case is on the agenda, by reference only. */
+  /** A case was added to the agenda, by reference only. */
   record ItemListed(String meeting, String item, String caseId, String review, String step)
       implements Happening {}
 
@@ -1022,7 +1032,7 @@ public sealed interface Happening {
     }
   }
 
-  /** Somebody came in. */
+  /** A person joined the meeting. */
   record Arrived(
       String meeting,
       PersonId person,
@@ -1032,23 +1042,23 @@ public sealed interface Happening {
       Mode mode)
       implements Happening {}
 
-  /** Somebody left. */
+  /** A person left the meeting. */
   record Departed(String meeting, PersonId person) implements Happening {}
 
-  /** Somebody who is there took the chair. */
+  /** An attendee took the chair. */
   record ChairTaken(String meeting, PersonId person) implements Happening {}
 
-  /** Somebody has an interest in an item and takes no part in it. */
+  /** A person declared an interest in an item and takes no part in it. */
   record InterestDeclared(String meeting, String item, PersonId person) implements Happening {}
 
   /**
-   * A duty outside any one review was done.
+   * A duty outside any one review was completed.
    *
    * @param duty its id in the framework
-   * @param answers what came of it
+   * @param answers the outcome
    */
   record DutyDone(String duty, Map<String, Value> answers) implements Happening {
-    /** The answer that says what came of it. */
+    /** The answer key for the outcome. */
     public static final String NOTE = "note";
 
     public DutyDone {
@@ -1061,27 +1071,27 @@ public sealed interface Happening {
     }
   }
 
-  /** Somebody is invited to one item, and sees that item and no other until it is concluded. */
+  /** A person was invited to one item. They can see only that item, until it is concluded. */
   record Invited(String meeting, String item, PersonId person) implements Happening {}
 
-  /** They are no longer invited to it. */
+  /** A person's invitation to an item was withdrawn. */
   record InvitationEnded(String meeting, String item, PersonId person) implements Happening {}
 
-  /** An item was decided, or went up the ladder; the case's journal says how. */
+  /** An item was decided or escalated. The details are in the case's journal. */
   record ItemConcluded(String meeting, String item, String option) implements Happening {}
 
-  // --- in the journal of a partnership ---
+  // --- Partnership journal ---
 
   /**
-   * A person is known here from now on, goes by another name or has another work email address.
-   * Name and address are the answers {@link #NAME} and {@link #ADDRESS}, so that they stand apart
-   * from the journal. Without an address the one before goes on.
+   * A person was added, or their name or work email address changed. Both are answers ({@link
+   * #NAME} and {@link #ADDRESS}), so they are stored outside the journal. An omitted address leaves
+   * the previous one unchanged.
    */
   record PersonNamed(PersonId person, Map<String, Value> answers) implements Happening {
-    /** The answer that holds the name. */
+    /** The answer key for the name. */
     public static final String NAME = "name";
 
-    /** The answer that holds the work email address; not known: there is none any more. */
+    /** The answer key for the work email address; "not known" removes it. */
     public static final String ADDRESS = "address";
 
     public PersonNamed {
@@ -1095,18 +1105,18 @@ public sealed interface Happening {
   }
 
   /**
-   * Somebody who is known here by an id of their own is invited to come in, or is invited once
-   * more, which ends the link that they had.
+   * A person with a locally assigned id was invited to join. Inviting them again invalidates the
+   * previous link.
    */
   record PersonInvited(PersonId person) implements Happening {}
 
   /**
-   * Whoever was invited has come in. What was said of them is from now on said of this person, as
-   * the sign-in knows them.
+   * An invitation was accepted. Everything recorded for the invited id now applies to the id that
+   * the person signs in with.
    */
   record InvitationAccepted(PersonId invited, PersonId person) implements Happening {}
 
-  /** Somebody who has not come in is no longer invited, and is to hold nothing. */
+  /** A pending invitation was withdrawn, and the invitee is to have no roles. */
   record InvitationWithdrawn(PersonId person) implements Happening {}
 
   /**
@@ -1151,20 +1161,20 @@ public sealed interface Happening {
   record AccountDeclined(long request) implements Happening {}
 
   /**
-   * How somebody is reached: their telephone, and who covers for them from when to when. All of it
-   * are answers, so that they stand apart from the journal. What was said before counts no more.
+   * A person's telephone number and cover arrangements, replacing any earlier ones. All are
+   * answers, so they are stored outside the journal.
    */
   record HowToReach(PersonId person, Map<String, Value> answers) implements Happening {
-    /** The answer that holds the telephone number. */
+    /** The answer key for the telephone number. */
     public static final String TELEPHONE = "telephone";
 
-    /** The answer that holds who covers for them, by the id of the person. */
+    /** The answer key for the id of the person providing cover. */
     public static final String COVERED_BY = "covered-by";
 
-    /** The answer that holds the first day on which they do. */
+    /** The answer key for the first day of cover. */
     public static final String COVERED_FROM = "covered-from";
 
-    /** The answer that holds the last. */
+    /** The answer key for the last day of cover. */
     public static final String COVERED_UNTIL = "covered-until";
 
     public HowToReach {
@@ -1178,11 +1188,11 @@ public sealed interface Happening {
   }
 
   /**
-   * A person is to hold something for an agency from a day on, which may lie ahead or have passed.
+   * A person was appointed to a role for an agency, from a past or future date.
    *
-   * @param appointment its id, by which later entries name it
-   * @param until the last day, still held on it; empty while it runs on
-   * @param answers what was declared of the person
+   * @param appointment the id that later entries refer to
+   * @param until the last day, inclusive; empty if open-ended
+   * @param answers the declarations made about the person
    */
   record Appointed(
       String appointment,
@@ -1204,11 +1214,11 @@ public sealed interface Happening {
   }
 
   /**
-   * An appointment ends earlier than it would have.
+   * An appointment was ended early.
    *
-   * @param until the last day, still held on it
-   * @param atOnce whether it gives the person nothing more from the moment this was recorded
-   * @param because why, as a code
+   * @param until the last day, inclusive
+   * @param atOnce whether the person loses its permissions as soon as this is recorded
+   * @param because the reason code
    */
   record AppointmentEnded(
       String appointment,
@@ -1217,17 +1227,17 @@ public sealed interface Happening {
       Because because,
       Map<String, Value> answers)
       implements Happening {
-    /** Why an appointment ends; what is to be said besides is an answer. */
+    /** The reason an appointment ended. Any further explanation is an answer. */
     public enum Because {
       /** The person no longer works for the agency. */
       LEFT,
-      /** The person has other duties now. */
+      /** The person moved to other duties. */
       MOVED,
-      /** The time they were appointed for is over. */
+      /** The term of appointment is over. */
       TERM_OVER,
-      /** The person gives it up. */
+      /** The person resigned. */
       STOOD_DOWN,
-      /** The person may not hold it any longer. */
+      /** The person is no longer allowed to hold the role. */
       REMOVED,
       OTHER
     }
@@ -1243,16 +1253,18 @@ public sealed interface Happening {
   }
 
   /**
-   * A scrutineer drew a sample of cases for an audit. It holds all that is needed to draw it again.
+   * A scrutineer drew a sample of cases for an audit. The event has everything needed to reproduce
+   * the draw.
    *
-   * @param seed what decided the order, as it was said
-   * @param size how many cases were asked for
-   * @param concept the kind of review in shared terms; empty: any
-   * @param from the first day on which the cases were referred
-   * @param to the last such day
-   * @param population how many cases there were to draw from
-   * @param populationHash SHA-256 over their references, in order, each with an end of line; in hex
-   * @param drawn the references of the cases that were drawn, in the order of the draw
+   * @param seed the seed that determined the order, as given
+   * @param size the number of cases requested
+   * @param concept the kind of review, in shared terms; empty means any
+   * @param from the first referral date included
+   * @param to the last referral date included
+   * @param population the number of eligible cases
+   * @param populationHash the SHA-256 of their references in order, each followed by a newline, in
+   *     hex
+   * @param drawn the references of the sampled cases, in draw order
    */
   record SampleDrawn(
       String seed,
@@ -1264,7 +1276,7 @@ public sealed interface Happening {
       String populationHash,
       List<String> drawn)
       implements Happening {
-    /** The parts that are withheld together. */
+    /** The components that are withheld together. */
     public static final Set<String> FIGURES = Set.of("size", "population", "populationHash");
 
     public SampleDrawn {
@@ -1272,25 +1284,28 @@ public sealed interface Happening {
     }
 
     /**
-     * The same with these of its cases, and without what tells how many others there are, for
-     * somebody who may not know: every one of {@link #FIGURES} is then zero or without text.
+     * Returns a copy with only these cases and with {@link #FIGURES} zeroed or blank, for a user
+     * who may not know how many other cases exist.
      */
     public SampleDrawn withholding(List<String> shown) {
       return new SampleDrawn(seed, 0, concept, from, to, 0, "", shown);
     }
 
-    /** Whether its figures are withheld; none that was recorded is of no case. */
+    /**
+     * Returns whether the figures are withheld. A recorded sample always has a population, so a
+     * blank hash is unambiguous.
+     */
     public boolean withheld() {
       return populationHash.isEmpty();
     }
   }
 
   /**
-   * A version of the policy was sent for approval.
+   * A policy version was submitted for approval.
    *
-   * @param from the day from which it is to hold
-   * @param text SHA-256 of its text, which is what is published; in hex
-   * @param writers everybody who wrote in its draft: none of them approves it
+   * @param from its proposed effective date
+   * @param text the SHA-256 of the text to be published, in hex
+   * @param writers all authors of the draft, none of whom may approve it
    */
   record PolicySent(int version, LocalDate from, String text, Set<PersonId> writers)
       implements Happening {
@@ -1299,12 +1314,12 @@ public sealed interface Happening {
     }
   }
 
-  /** Exactly that text was approved, and so published. */
+  /** The policy text with exactly this hash was approved, and so published. */
   record PolicyApproved(int version, String text) implements Happening {}
 
-  /** It was returned to be changed. The reason is the answer {@link #REASON}. */
+  /** A submitted policy was returned for changes. The reason is the answer {@link #REASON}. */
   record PolicyReturned(int version, String text, Map<String, Value> answers) implements Happening {
-    /** The answer that holds the reason. */
+    /** The answer key for the reason. */
     public static final String REASON = "reason";
 
     public PolicyReturned {
@@ -1317,7 +1332,7 @@ public sealed interface Happening {
     }
   }
 
-  /** A published version was withdrawn before its day, with the reason as an answer. */
+  /** A published version was withdrawn before its effective date. The reason is an answer. */
   record PolicyWithdrawn(int version, String text, Map<String, Value> answers)
       implements Happening {
     public PolicyWithdrawn {
@@ -1331,18 +1346,18 @@ public sealed interface Happening {
   }
 
   /**
-   * The partnership confirmed how a rule with an unclear source is read.
+   * The partnership confirmed the interpretation of a rule whose source is unclear.
    *
-   * @param reading the reading, as the policy said it that day
+   * @param reading the interpretation, as worded in the policy on that day
    */
   record ReadingConfirmed(String rule, String reading) implements Happening {}
 
   /**
-   * Another program is told when a case changes, or is told no more.
+   * A webhook for case changes was switched on or off.
    *
-   * @param callback the id by which the program is known here
-   * @param server the name of the server that it is on
-   * @param kinds of which changes it is told, by the codes of {@link ChangeKind}
+   * @param callback the webhook's id
+   * @param server its host name
+   * @param kinds the changes it subscribes to, as {@link ChangeKind} codes
    */
   record ProgramTold(String callback, String server, Set<String> kinds, boolean told)
       implements Happening {
@@ -1352,31 +1367,30 @@ public sealed interface Happening {
   }
 
   /**
-   * The database was restored from a backup. What was recorded after the backup and signed is not
-   * in the record any more.
+   * The database was restored from a backup, losing any signed entries recorded after it.
    *
    * @param restore the id of the restore
    * @param backup when the backup was made
-   * @param kept the counter of the last signed head that was in it
-   * @param lost the counter of the last one that was not; 0 where none was known
-   * @param hash the hash of that one, by which old copies of the heads are told from made-up ones
+   * @param kept the counter of the last signed tree head in the backup
+   * @param lost the counter of the last head not in the backup; 0 if none was known
+   * @param hash that head's hash, which distinguishes old copies of the heads from forged ones
    */
   record DatabaseRestored(String restore, Instant backup, long kept, long lost, String hash)
       implements Happening {}
 
   /**
-   * The partnership does not work on these days: its office is closed, or a holiday was proclaimed.
+   * Days were marked as non-working, for an office closure or a proclaimed holiday.
    *
-   * @param until the last of them
-   * @param name why, as everybody reads it beside each date that moves; never anything personal
+   * @param until the last day
+   * @param name the reason, shown to all users beside each date it moves; never personal data
    */
   record DaysClosed(LocalDate from, LocalDate until, String name) implements Happening {}
 
   /**
-   * Days that were closed are worked after all.
+   * Closed days became working days again.
    *
-   * @param place the entry that closed them
-   * @param clears whether something that is overdue no longer would be
+   * @param place the sequence number of the entry that closed them
+   * @param clears whether the change would clear an overdue item
    */
   record DaysOpened(long place, boolean clears, Map<String, Value> answers) implements Happening {
     public DaysOpened {
@@ -1390,9 +1404,9 @@ public sealed interface Happening {
   }
 
   /**
-   * What waited for a second person in the calendar counts from now on, or never will.
+   * A second person approved or rejected a pending calendar change.
    *
-   * @param place the entry that waited
+   * @param place the sequence number of the pending entry
    */
   record DaysAnswered(long place, boolean agreed, Map<String, Value> answers) implements Happening {
     public DaysAnswered {

@@ -3,19 +3,19 @@ package org.candour.journal;
 import java.util.Optional;
 
 /**
- * Something an entry carries from its one judgement. It names no person and holds no personal
- * value.
+ * A flag attached to an entry when it is validated. It names no person and contains no personal
+ * data.
  */
 public record Mark(Kind kind, Optional<String> rule, String says) {
-  /** What sort of mark. */
+  /** The kind of flag. */
   public enum Kind {
-    /** Done after it was due. Lateness is marked, never refused. */
+    /** Done after the deadline. Lateness is flagged, never refused. */
     LATE,
-    /** A rule that refuses acts was broken by what happened elsewhere: without effect. */
+    /** A reported event broke a blocking rule, so it has no effect. */
     BREACH,
-    /** A rule asked for a reason, and one was given. */
+    /** A rule was overridden with the reason it requires. */
     OVERRIDDEN,
-    /** Worth knowing; nothing follows. */
+    /** For information only. */
     NOTE
   }
 }

@@ -1,7 +1,7 @@
 package org.candour.journal;
 
-/** Something that happened to one action that a case led to. */
+/** An event that concerns one action arising from a case. */
 public interface OnAction {
-  /** Its id in the case. */
+  /** Returns the action's id within the case. */
   String action();
 }

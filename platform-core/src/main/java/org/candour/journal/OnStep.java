@@ -1,6 +1,6 @@
 package org.candour.journal;
 
-/** Something that happened to one step of a review. */
+/** An event that concerns one step of a review. */
 public interface OnStep {
   String review();
 

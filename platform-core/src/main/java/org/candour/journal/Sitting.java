@@ -10,16 +10,16 @@ import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PersonId;
 
 /**
- * The copy of a meeting that a decision rests on, so that an exported case verifies alone.
+ * A snapshot of the meeting at which a decision was made, so that an exported case can be verified
+ * on its own.
  *
- * @param place the last entry of the body's journal that it copies
- * @param hash of that entry, in hex
- * @param chair who was recorded as chairing; empty when nobody was, or they had left
- * @param present who was there for this item at that moment; those with an interest in it are left
- *     out
+ * @param place the sequence number of the last entry it reflects in the body's journal
+ * @param hash that entry's hash, in hex
+ * @param chair the recorded chair; empty if there was none or they had left
+ * @param present the attendees for this item at that time, excluding those with an interest in it
  * @param withdrawn how many stood aside because of an interest
- * @param filled how many people held each seat that day, by seat; empty: nobody has said
- * @param aside the posts and agencies of those who stood aside, which a rota of chairs passes over
+ * @param filled the number of holders of each seat that day, by seat; empty if not recorded
+ * @param aside the posts and agencies of those who stood aside, which a rota of chairs skips
  */
 public record Sitting(
     String body,
@@ -33,7 +33,7 @@ public record Sitting(
     int withdrawn,
     Map<String, Integer> filled,
     Set<ChairTurn> aside) {
-  /** A sitting of which nobody has said how many seats were filled. */
+  /** Creates a sitting with no record of how many seats were filled. */
   public Sitting(
       String body,
       String meeting,
@@ -54,17 +54,16 @@ public record Sitting(
     aside = aside == null ? Set.of() : Set.copyOf(aside);
   }
 
-  /** Whether it copies this item of this meeting. */
+  /** Returns whether this is a snapshot of the given agenda item. */
   public boolean isOf(String itsBody, String itsMeeting, String itsItem) {
     return body.equals(itsBody) && meeting.equals(itsMeeting) && item.equals(itsItem);
   }
 
-  /** The person in the chair, once for each seat they take; empty when they stand aside. */
+  /** Returns the chair's attendance, once for each seat they occupy. Empty if they stood aside. */
   public List<Attendee> chairing() {
     return present.stream().filter(a -> chair.filter(a.person()::equals).isPresent()).toList();
   }
 
-  /** The same sitting with these votes. */
   public Sitting voting(List<Vote> cast) {
     return new Sitting(
         body, meeting, item, place, hash, chair, present, cast, withdrawn, filled, aside);

@@ -2,10 +2,10 @@ package org.candour.journal;
 
 import java.util.Optional;
 
-/** A step of a review. */
+/** Identifies a step within a review. */
 public record StepOf(String review, String step) {
 
-  /** The step that a happening is about, when it is about one. */
+  /** Returns the step that an event concerns, if any. */
   public static Optional<StepOf> in(Happening what) {
     return what instanceof OnStep it
         ? Optional.of(new StepOf(it.review(), it.step()))

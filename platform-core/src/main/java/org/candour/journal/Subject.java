@@ -1,7 +1,7 @@
 package org.candour.journal;
 
 /**
- * What a journal belongs to. Subjects are ordered by id: a transaction over two journals appends in
+ * The owner of a journal. Subjects are ordered by id, and a transaction on two journals appends in
  * that order.
  */
 public record Subject(Kind kind, String id) implements Comparable<Subject> {
@@ -12,17 +12,18 @@ public record Subject(Kind kind, String id) implements Comparable<Subject> {
     PARTNERSHIP
   }
 
-  /** The journal of a case. */
   public static Subject ofCase(String id) {
     return new Subject(Kind.CASE, id);
   }
 
-  /** The journal of a body. */
   public static Subject ofBody(String id) {
     return new Subject(Kind.BODY, id);
   }
 
-  /** The journal of a partnership itself: its people, what they hold, and samples for audits. */
+  /**
+   * Returns the subject of the partnership's own journal, which records people, appointments and
+   * audit samples.
+   */
   public static Subject ofPartnership(String id) {
     return new Subject(Kind.PARTNERSHIP, id);
   }

@@ -5,10 +5,10 @@ import java.util.Map;
 import org.candour.criteria.Finding;
 
 /**
- * The one judgement of an entry, by the versions its stamp names.
+ * The result of validating an entry once, against the versions in its metadata.
  *
- * @param criteria every limb's answer at that moment by rule id, without the values: it stands
- *     after an erasure
+ * @param criteria the result of every sub-condition at that time, by rule id. It omits the values,
+ *     so it survives erasure
  */
 public record Verdict(boolean effective, List<Mark> marks, Map<String, Finding> criteria) {
   public Verdict {
@@ -16,7 +16,7 @@ public record Verdict(boolean effective, List<Mark> marks, Map<String, Finding> 
     criteria = Map.copyOf(criteria);
   }
 
-  /** Admitted with nothing to remark. */
+  /** Returns an accepted verdict with no flags. */
   public static Verdict plain() {
     return new Verdict(true, List.of(), Map.of());
   }

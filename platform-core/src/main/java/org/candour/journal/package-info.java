@@ -1,6 +1,6 @@
 /**
- * Entries of a journal, their verdicts and the hash chain. May import form, quorum and what those
- * import.
+ * Journal entries, their events and verdicts, and the hash chain. May depend on the form and quorum
+ * domain packages and their dependencies.
  */
 @NullMarked
 package org.candour.journal;

@@ -8,17 +8,17 @@ import org.candour.framework.Framework;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
-/** Makes the rows that a partnership begins with: itself, its framework and its calendar. */
+/** Creates a new partnership's initial rows: the partnership, its framework and its calendar. */
 public final class Founding {
   private Founding() {}
 
-  /** Opens it by this text, with a calendar without closures of its own. */
+  /** Creates the partnership with this framework text and a calendar with no closures. */
   public static void open(
       Store.Tx tx, PartnershipId p, Framework framework, Octets text, Instant now) {
     open(tx, p, framework, text, Octets.utf8(""), now);
   }
 
-  /** The same with these days closed. */
+  /** Creates the partnership with this framework text and these closures. */
   public static void open(
       Store.Tx tx,
       PartnershipId p,
@@ -31,7 +31,7 @@ public final class Founding {
     tx.partnerships().keep(p, new StoredCalendar(1, now, closures));
   }
 
-  /** A text as it is kept. */
+  /** Converts a framework's text to its stored form. */
   public static StoredFramework published(Framework framework, Octets text, Instant now) {
     return new StoredFramework(
         framework.version(), framework.inForceFrom(), text, text.sha256(), now);

@@ -28,9 +28,9 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * How people come in: by a link that works once, and binds the account that they sign in with. The
- * first person of a partnership has it from whoever runs the service, everybody else from those who
- * run the partnership.
+ * Accepts invitations through single-use links, binding the account that the user signs in with. A
+ * partnership's first administrator gets their link from the service operator; all other users get
+ * theirs from the business unit.
  */
 @ApplicationScoped
 public class Joining {
@@ -41,7 +41,7 @@ public class Joining {
   private final Casework casework;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Joining() {
     this.store = null;
@@ -68,23 +68,23 @@ public class Joining {
     this.clock = clock;
   }
 
-  /** How a link stands, and what is said of one that cannot be used. */
+  /** The status of a link, with the message shown if it cannot be used. */
   public enum Standing {
-    /** It may be used. */
+    /** The link can be used. */
     OPEN("", ""),
-    /** Somebody has come in by it. */
+    /** The link has already been used. */
     USED(
         "Somebody has come in by this link, and it works once.",
         "If that was you, sign in as you did then. If not, tell whoever sent it to you at once."),
-    /** Whoever is signed in has come in by it. */
+    /** The signed-in user has already used the link. */
     IN("You have come in by this link.", "Go to your work."),
-    /** Its days are over. */
+    /** The link has expired. */
     ENDED("The link could be used for 7 days.", "Ask whoever sent it to you for a new one."),
-    /** Another was made for them since. */
+    /** A newer link has replaced it. */
     REPLACED(
         "Another link was sent to you since, and this one works no more.",
         "Use the link in the newest message."),
-    /** They are not invited any more. */
+    /** The invitation was withdrawn. */
     WITHDRAWN(
         "The partnership has withdrawn this invitation.",
         "If you think that is wrong, ask whoever sent it to you."),
@@ -99,14 +99,14 @@ public class Joining {
         "The business unit did not confirm your account, so you do not have access.",
         "If the invitation was meant for you, use the new link and sign in with the account for the"
             + " invited email address, or contact the business unit."),
-    /** It is not for whoever is signed in; reasons say why. */
+    /** The signed-in user may not use the link; the reasons say why. */
     REFUSED("", ""),
-    /** There is no such link, or another was made since. */
+    /** The link does not exist or has been superseded. */
     UNKNOWN(
         "Part of the link may be missing, or a newer one was made since.",
         "Copy the whole link from the newest message, or ask whoever sent it to you for a new"
             + " one."),
-    /** Whoever runs the service holds nothing in a partnership. */
+    /** The signed-in user is a service operator, who may hold no role in a partnership. */
     OPERATOR(
         "You run this service, so you hold nothing in any partnership.",
         "Send the link to the person it was made for. It still works.");
@@ -119,7 +119,7 @@ public class Joining {
       this.remedy = remedy;
     }
 
-    /** Why it cannot be used, and what to do. */
+    /** Returns why the link cannot be used, with a remedy. */
     Reason reason() {
       return Reason.integrity("link", says).toMend(remedy);
     }
@@ -145,14 +145,14 @@ public class Joining {
       reasons = List.copyOf(reasons);
     }
 
-    /** One that cannot be used. */
+    /** Creates the result for an unusable link. */
     public static Invited not(Standing why) {
       return new Invited(
           why, "", "", false, false, why == Standing.OPEN ? List.of() : List.of(why.reason()));
     }
   }
 
-  /** What the link in these words is for. */
+  /** Looks up a link by partnership id and secret. */
   public Invited find(String partnership, String secret) {
     Instant now = Clocks.now(clock);
     return id(partnership)
@@ -167,7 +167,7 @@ public class Joining {
         .orElseGet(() -> Invited.not(Standing.UNKNOWN));
   }
 
-  /** The same for whoever is signed in. A link that somebody else has used is refused to them. */
+  /** Looks up a link for a signed-in user. A link used by another account is refused. */
   public Invited find(String partnership, String secret, PersonId person, AccountProfile profile) {
     Invited link =
         id(partnership)
@@ -178,7 +178,7 @@ public class Joining {
     return link.standing() == Standing.USED ? join(partnership, secret, person, profile) : link;
   }
 
-  /** Whom the business unit invited by this link; nobody by the link of a first person. */
+  /** Finds an invitation issued by the business unit. Empty for a first administrator's link. */
   private Optional<ComingIn.Found> person(PartnershipId p, Secret secret) {
     return isPersonLink(p, secret) ? casework.comingIn().find(p, secret) : Optional.empty();
   }
@@ -230,7 +230,7 @@ public class Joining {
    */
   public Invited join(String partnership, String secret, PersonId person, AccountProfile profile) {
     if (operators.include(person)) {
-      Invited link = find(partnership, secret); // only an open one “still works”
+      Invited link = find(partnership, secret); // "it still works" is only true of an open link
       return link.standing() == Standing.OPEN ? Invited.not(Standing.OPERATOR) : link;
     }
     Optional<Invited> one =
@@ -251,11 +251,11 @@ public class Joining {
     if (link.filter(its -> appoint(p, person, its, said, now)).isEmpty()) {
       return Invited.not(Standing.USED);
     }
-    round.derive(p); // what the partnership owes each year is on its first work list
+    round.derive(p); // puts the recurring duties on the first work list
     return invited;
   }
 
-  /** Nothing where the link is of no person whom the business unit invited. */
+  /** Accepts an invitation issued by the business unit. Empty for any other link. */
   private Optional<Invited> join(Who who, AccountProfile profile, Secret secret) {
     return person(who, profile, secret)
         .map(
@@ -276,8 +276,8 @@ public class Joining {
   }
 
   /**
-   * As those whom the settings name: they hold the post, and appoint everybody else. The link is
-   * used up in the same transaction, so that of two who come at once one is let in.
+   * Appoints the first administrator in the same way as those named in the settings. The link is
+   * consumed in the same transaction, so only one of two concurrent requests succeeds.
    */
   private boolean appoint(
       PartnershipId p, PersonId person, InvitationRow link, Secret said, Instant now) {

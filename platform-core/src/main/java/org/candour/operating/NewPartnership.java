@@ -1,19 +1,19 @@
 package org.candour.operating;
 
 /**
- * A partnership that is to be opened.
+ * A request to create a partnership.
  *
- * @param region whose bank holidays are not worked
- * @param template which framework it begins with
- * @param first who runs it first
+ * @param region the region whose bank holidays are non-working days
+ * @param template the framework template to start from
+ * @param first the first administrator
  */
 public record NewPartnership(String name, String region, String template, FirstRunner first) {
 
   /**
-   * The first person who runs a partnership, and names everybody else.
+   * A partnership's first administrator, who appoints all other users.
    *
-   * @param agency they work for
-   * @param post of the business unit that they hold
+   * @param agency their employer
+   * @param post their post in the business unit
    */
   public record FirstRunner(String name, String agency, String post) {}
 }

@@ -5,19 +5,19 @@ import java.util.Optional;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A partnership as whoever runs the service sees it: no case, no person and no count of either.
+ * The service operator's view of a partnership. It contains no cases, people or counts of either.
  *
- * @param closed since when it is closed
- * @param link how the link of its first person stands; empty where it never had one
+ * @param closed when it was closed, if it is
+ * @param link the first administrator's invitation link; empty if there never was one
  */
 public record OpenPartnership(
     PartnershipId id, String name, Instant opened, Optional<Instant> closed, Optional<Link> link) {
 
   /**
-   * The link by which the first person of a partnership comes in.
+   * The first administrator's invitation link.
    *
-   * @param until when it ends
-   * @param taken when somebody came in by it
+   * @param until when it expires
+   * @param taken when it was used
    */
   public record Link(Instant until, Optional<Instant> taken) {}
 }

@@ -8,7 +8,7 @@ import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.store.Store;
 import org.candour.tenancy.PersonId;
 
-/** The way to what an operator of the service does. For everybody else there is none. */
+/** The entry point to tenant administration, available only to service operators. */
 @ApplicationScoped
 public class Operating {
   private final ServiceOperators operators;
@@ -16,7 +16,7 @@ public class Operating {
   private final PolicyTexts texts;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Operating() {
     this.operators = null;
@@ -34,12 +34,11 @@ public class Operating {
     this.clock = clock;
   }
 
-  /** Whether somebody is an operator of the service. */
   public boolean isFor(PersonId person) {
     return operators.include(person);
   }
 
-  /** What an operator does; nothing for anybody else. */
+  /** Returns the administration service, or empty if the user is not an operator. */
   public Optional<OperatorDesk> as(PersonId person) {
     return isFor(person)
         ? Optional.of(new OperatorDesk(person, store, texts, clock))

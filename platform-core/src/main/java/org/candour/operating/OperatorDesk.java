@@ -30,9 +30,12 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Opens and closes partnerships, as one operator. It knows their names and opens no case. */
+/**
+ * Opens and closes partnerships on behalf of one operator. It sees their names but has no access to
+ * cases.
+ */
 public record OperatorDesk(PersonId operator, Store store, PolicyTexts texts, InstantSource clock) {
-  /** How long the link of a first person may be used. */
+  /** How long a first administrator's link is valid. */
   public static final Duration LINK = Duration.ofDays(7);
 
   private static final String AGENCY = "Select the agency that they work for";
@@ -40,17 +43,17 @@ public record OperatorDesk(PersonId operator, Store store, PolicyTexts texts, In
   private static final Comparator<OpenPartnership> BY_NAME =
       Comparator.comparing(p -> p.name().toLowerCase(Locale.ROOT));
 
-  /** What a partnership may begin with. */
+  /** Returns the policy templates that a partnership can start from. */
   public List<PolicyTemplate> templates() {
     return texts.templates();
   }
 
-  /** The regions whose bank holidays are known, each with its name. */
+  /** Returns the regions with known bank holidays, with their names. */
   public Map<String, String> regions() {
     return texts.regions();
   }
 
-  /** Every partnership of the service, by name. */
+  /** Lists all partnerships except sandboxes, sorted by name. */
   public List<OpenPartnership> all() {
     return store.untilDone(
         tx ->
@@ -72,7 +75,7 @@ public record OperatorDesk(PersonId operator, Store store, PolicyTexts texts, In
             .map(link -> new OpenPartnership.Link(link.until(), link.taken())));
   }
 
-  /** Opens a partnership at once. Answers with the link for whoever runs it first. */
+  /** Creates a partnership and returns the invitation link for its first administrator. */
   public Outcome<MadeLink> open(NewPartnership wanted) {
     Optional<PolicyTemplate> template =
         templates().stream().filter(t -> t.id().equals(wanted.template())).findFirst();
@@ -132,8 +135,8 @@ public record OperatorDesk(PersonId operator, Store store, PolicyTexts texts, In
   }
 
   /**
-   * Makes another link for whoever runs a partnership first, which ends the one before. Once
-   * somebody has come in there is no other: they name everybody else.
+   * Issues a new link for the first administrator, invalidating the previous one. Not available
+   * once a link has been used, since that user invites the others.
    */
   public Outcome<MadeLink> linkAnew(PartnershipId p) {
     Instant now = Clocks.now(clock);
@@ -149,7 +152,7 @@ public record OperatorDesk(PersonId operator, Store store, PolicyTexts texts, In
                 .orElseGet(() -> new Outcome.NotFound<>("link")));
   }
 
-  /** Closes a partnership, or opens it again. The same again changes nothing. */
+  /** Closes or reopens a partnership. Idempotent. */
   public Outcome<Boolean> close(PartnershipId p, boolean closed) {
     return store.untilDone(
         tx -> {

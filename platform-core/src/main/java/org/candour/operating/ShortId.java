@@ -9,15 +9,15 @@ import org.candour.casework.store.opening.SandboxId;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The id of a partnership, from its name: it stands in every address and in the references of its
- * cases, so it is short, and nobody has to think of it.
+ * Generates a partnership's id from its name. The id is kept short because it appears in every URL
+ * and case reference.
  */
 final class ShortId {
   private static final int LONGEST = 20;
 
   private ShortId() {}
 
-  /** The first one that is free. */
+  /** Returns the first unused id, adding a numeric suffix if needed. */
   static PartnershipId of(String name, Predicate<PartnershipId> taken) {
     String words = SandboxId.unlike(words(name));
     return Stream.iterate(1, number -> number + 1)

@@ -1,6 +1,6 @@
 /**
- * What whoever runs the service does: opens partnerships, closes them, and lets the first person of
- * each in. Nothing here reads a case. Imports casework and sign-in.
+ * Tenant administration for the service operator: opening and closing partnerships and inviting the
+ * first user of each. Never reads cases. Depends on the application and sign-in layers.
  */
 @NullMarked
 package org.candour.operating;

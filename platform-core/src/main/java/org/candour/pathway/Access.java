@@ -8,14 +8,14 @@ import org.candour.rule.Rule;
 import org.candour.time.Limit;
 
 /**
- * What a framework says of who may open a case, beside the product's own rule that nobody does
- * without a ground.
+ * A framework's rules on access to cases, in addition to the product's own rule that every user
+ * needs a reason for access.
  *
- * @param answeredBy who answers a request to open a case, beside the business unit
- * @param atMost for how long it may be opened on request; empty: not set
- * @param rule the rule of answering; empty: not set
- * @param declarations what everybody who takes part has to declare before the papers of a case are
- *     shown to them, by id; none: not set
+ * @param answeredBy who decides access requests, besides the business unit
+ * @param atMost the longest period that may be granted on request; empty if not set
+ * @param rule the rule on deciding requests; empty if not set
+ * @param declarations what every participant must declare before seeing a case's papers, by id;
+ *     empty if not set
  */
 public record Access(
     List<Owner> answeredBy,
@@ -28,15 +28,15 @@ public record Access(
   }
 
   /**
-   * Something to declare.
+   * A declaration required of participants.
    *
-   * @param name what is declared, as a sentence of whoever declares it
-   * @param orDealtWith whether a conflict of interest that was recorded and dealt with stands in
-   *     its place: nobody is to declare what is not so
+   * @param name the statement, in the declarer's words
+   * @param orDealtWith whether a conflict of interest that was recorded and resolved can replace
+   *     it, so that users need not make a false declaration
    */
   public record Declaration(String id, String name, Rule rule, boolean orDealtWith) {}
 
-  /** Where a framework says nothing of it. */
+  /** Returns the rules for a framework that is silent on access. */
   public static Access notSet() {
     return new Access(List.of(), Optional.empty(), Optional.empty(), Map.of());
   }

@@ -4,54 +4,56 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The event that a time limit is counted from. It is what really happened, unless the framework
- * itself says that a plan is meant.
+ * The event from which a time limit is counted. It is the actual event unless the framework
+ * specifies a planned date.
  */
 public sealed interface Anchor {
-  /** In words, for a reckoning: "the council became aware". */
+  /** Returns the description used in deadline calculations, such as "the council became aware". */
   String name();
 
-  /** The day or instant that a fact of the case holds. */
+  /** The date or time in a fact of the case. */
   record FactDate(String fact, String name) implements Anchor {}
 
-  /** The receipt of the referral that the review began with. */
+  /** The receipt of the referral that began the review. */
   record Referral(String name) implements Anchor {}
 
-  /** When a step was done, decided or answered. */
+  /** The completion of a step, by doing, deciding or answering it. */
   record StepMet(String step, String name) implements Anchor {}
 
-  /** The day for which a step is planned. */
+  /** The planned date of a step. */
   record StepPlanned(String step, String name) implements Anchor {}
 
   /**
-   * The first meeting of a body that is set for a day after an event.
+   * A body's first meeting scheduled for a day after an event.
    *
-   * @param after the event; what was set before it happened does not count
-   * @param anyOfIts whether any meeting in the body's own calendar counts, and not only one with
-   *     this case on its agenda
+   * @param after the event; meetings scheduled before it happened are ignored
+   * @param anyOfIts whether any meeting in the body's calendar counts, or only one with this case
+   *     on its agenda
    */
   record NextMeeting(String body, Anchor after, String name, boolean anyOfIts) implements Anchor {
-    /** A meeting with this case on its agenda. */
+    /** Creates an anchor on a meeting with this case on its agenda. */
     public NextMeeting(String body, Anchor after, String name) {
       this(body, after, name, false);
     }
   }
 
-  /** The first of several events to happen. */
+  /** The earliest of several events. */
   record FirstOf(List<Anchor> events, String name) implements Anchor {
     public FirstOf {
       events = List.copyOf(events);
     }
   }
 
-  /** The last of several events, once all of them have happened that are asked for in the case. */
+  /** The latest of several events, once all those required in the case have happened. */
   record LastOf(List<Anchor> events, String name) implements Anchor {
     public LastOf {
       events = List.copyOf(events);
     }
   }
 
-  /** The plain events in it: the parts of several, and what a meeting is to come after. */
+  /**
+   * Flattens this anchor into its simple anchors, including the event that a meeting must follow.
+   */
   default Stream<Anchor> parts() {
     if (this instanceof FirstOf its) {
       return its.events().stream().flatMap(Anchor::parts);

@@ -8,11 +8,11 @@ import org.candour.rule.Rule;
 /**
  * One option of a decision.
  *
- * @param onlyWhen the cases in which it may be chosen; it is withheld when the answer is no
+ * @param onlyWhen the condition for choosing it; the option is withheld when the result is no
  * @param rule the rule that withholds it
- * @param concepts what it is in the field's shared terms, so that partnerships compare whatever the
- *     local words
- * @param sequel what follows for the review when it is chosen
+ * @param concepts its meaning in shared terms, so that partnerships can be compared despite local
+ *     wording
+ * @param sequel its effect on the review
  */
 public record Choice(
     String id,
@@ -25,7 +25,7 @@ public record Choice(
     concepts = Set.copyOf(concepts);
   }
 
-  /** An option that only the steps after it follow from. */
+  /** Creates an option that neither reopens steps nor closes the review. */
   public Choice(
       String id,
       String label,

@@ -5,12 +5,12 @@ import org.candour.rule.Rule;
 
 /** A criterion of a review type, with the weight that the framework gives it. */
 public record CriteriaTest(Rule rule, String name, Strength strength, Criterion criterion) {
-  /** How a criterion bears on the decision. None of them decides. */
+  /** How a criterion bears on the decision. No criterion makes the decision by itself. */
   public enum Strength {
     MUST_MEET,
     MUST_WEIGH,
     HAVE_REGARD,
-    /** Illustrates what may count: a case that is none of them may count as well. */
+    /** An illustration only: a case that matches no example may still qualify. */
     EXAMPLE,
     EXCLUDES,
     MANDATORY

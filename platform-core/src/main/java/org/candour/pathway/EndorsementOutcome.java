@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One answer of an endorser and what it does.
+ * One possible response of an endorser, and its effect.
  *
- * @param sequel what follows for the review when it is given
- * @param rulesOut options that the decision it sends back may not come to again
- * @param instead the option that takes the place of what was decided; empty: what was decided stays
- * @param restStands whether only the decision that it sends back and this answer are taken anew;
- *     else everybody who answers it is asked again, and what came after it is done again
+ * @param sequel its effect on the review
+ * @param rulesOut options that the returned decision may not choose again
+ * @param instead the option that replaces the decision; empty if it is unchanged
+ * @param restStands whether only the returned decision and this endorsement are repeated; otherwise
+ *     all endorsers are asked again and later steps are redone
  */
 public record EndorsementOutcome(
     String id,
@@ -24,17 +24,17 @@ public record EndorsementOutcome(
     rulesOut = Set.copyOf(rulesOut);
   }
 
-  /** An answer that leaves the decision as it is, or sends it back. */
+  /** Creates an outcome that passes or returns the decision without replacing it. */
   public EndorsementOutcome(
       String id, String label, Effect effect, Sequel sequel, Set<String> rulesOut) {
     this(id, label, effect, sequel, rulesOut, Optional.empty(), false);
   }
 
-  /** What the answer does to the decision. */
+  /** The outcome's effect on the decision. */
   public enum Effect {
-    /** The decision stands and the review goes on. */
+    /** The decision is upheld and the review continues. */
     PASSES,
-    /** It goes back to the decider, who must answer it with a new decision. */
+    /** The decision goes back to the decision maker, who must decide again. */
     RETURNS
   }
 }

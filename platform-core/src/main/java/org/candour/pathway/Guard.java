@@ -7,25 +7,27 @@ import java.util.stream.Stream;
 import org.candour.criteria.Criterion;
 
 /**
- * When a step belongs to a review and when it can begin.
+ * The conditions under which a step applies to a review and can begin.
  *
- * <p>What it comes after are the ways to it. A way with outcomes is closed when the other step came
- * to something else or is not asked for. A way without is closed when the branch that the other
- * step hangs on was not taken; a step that is only not for this case is passed over, and the way
- * leads through to what that one comes after. The step falls away when a way with outcomes is
- * closed, or when all its ways are; a closed way among open ones is not waited for. An endorsement
- * falls away with its decision.
+ * <p>A prerequisite with outcomes is closed when the earlier step had another outcome or is not
+ * required. A prerequisite without outcomes is closed when the earlier step's branch was not taken;
+ * an earlier step that merely does not apply to this case is skipped, and its own prerequisites
+ * apply instead.
  *
- * @param onlyWhen the cases it is for; it falls away when the answer is no, and waits while it is
- *     not known
- * @param after what must have happened first
- * @param evenWhenClosed whether it may still be taken when the review has ended
- * @param either steps of which one must have happened first, whichever is the first to come to what
- *     is asked of it; the step falls away when none of them can any more. Empty: there are none
- * @param apart what whoever takes the step must have had no part in
- * @param reasons the cases in which it is taken only with a reason
- * @param answered of the agencies that it is for, only those that answered one of these earlier
- *     steps so; empty: all of them
+ * <p>The step no longer applies when a prerequisite with outcomes is closed, or when all
+ * prerequisites are. A closed prerequisite among open ones is ignored. An endorsement no longer
+ * applies when its decision does not.
+ *
+ * @param onlyWhen the cases it applies to; the step is dropped when the result is no and waits
+ *     while it is unknown
+ * @param after the steps that must all be complete first
+ * @param evenWhenClosed whether it may still be taken after the review has ended
+ * @param either alternative prerequisites, satisfied by the first to reach a required outcome; the
+ *     step is dropped when none can. Empty if there are none
+ * @param apart the separation-of-duties constraints on who takes the step
+ * @param reasons the situations in which taking it requires a reason
+ * @param answered limits its agencies to those that gave such an answer in one of these earlier
+ *     steps; empty means all
  */
 public record Guard(
     Optional<Criterion> onlyWhen,
@@ -43,20 +45,20 @@ public record Guard(
     answered = List.copyOf(answered);
   }
 
-  /** A step that comes after all of these. */
+  /** Creates a guard that requires all of these steps. */
   public Guard(Optional<Criterion> onlyWhen, List<After> after, boolean evenWhenClosed) {
     this(onlyWhen, after, evenWhenClosed, List.of(), List.of(), List.of(), List.of());
   }
 
-  /** A step that falls away when the review ends. */
+  /** Creates a guard for a step that no longer applies once the review ends. */
   public Guard(Optional<Criterion> onlyWhen, List<After> after) {
     this(onlyWhen, after, false);
   }
 
   /**
-   * Another step must have been met first.
+   * A prerequisite step.
    *
-   * @param outcomes the options or outcomes it must have come to; empty: any
+   * @param outcomes the options or outcomes required of it; empty means any
    */
   public record After(String step, Set<String> outcomes) {
     public After {
@@ -65,19 +67,19 @@ public record Guard(
   }
 
   /**
-   * Somebody else than whoever did this before.
+   * Separation of duties: excludes the person who took an earlier step.
    *
-   * @param step the earlier step; empty: the referral
-   * @param agency whether all of that person's agency is kept out, and not the person alone
+   * @param step the earlier step; empty for the referral
+   * @param agency whether that person's whole agency is excluded
    */
   public record Apart(Optional<String> step, boolean agency) {}
 
-  /** Everything that it may come after. */
+  /** Returns all prerequisites, of every kind. */
   public Stream<After> ways() {
     return Stream.of(after.stream(), either.stream(), answered.stream()).flatMap(ways -> ways);
   }
 
-  /** A step that is always there and can begin at once. */
+  /** Returns the guard of a step that always applies and can begin at once. */
   public static Guard none() {
     return new Guard(Optional.empty(), List.of());
   }

@@ -11,10 +11,10 @@ import org.candour.rule.Rule;
 import org.candour.time.Limit;
 
 /**
- * Where a disagreement goes, rung by rung. A rung settles it or lets it go up to the next. No rung
- * is skipped, and the last lets nothing go up.
+ * The escalation path for a disagreement. Each level settles it or passes it to the next. Levels
+ * cannot be skipped, and the last one cannot escalate.
  *
- * @param blocks what may not be done in a case while a disagreement on this ladder is open
+ * @param blocks what is blocked in a case while a disagreement on this path is open
  */
 public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<Block> blocks) {
   public Ladder {
@@ -22,12 +22,12 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
     blocks = List.copyOf(blocks);
   }
 
-  /** A ladder that blocks nothing. */
+  /** Creates a path that blocks nothing. */
   public Ladder(String id, String name, Rule rule, List<Rung> rungs) {
     this(id, name, rule, rungs, List.of());
   }
 
-  /** Who settles it first in a case with these facts; nobody while that is not known. */
+  /** Returns the owner of the first applicable level, or empty while that is unknown. */
   public Optional<Owner> settles(Facts facts) {
     return from(1, facts).flatMap(Reached::owner);
   }
@@ -38,10 +38,10 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
   }
 
   /**
-   * The first rung from this number on that is for a case with these facts. While it is not known
-   * whether a rung is for it, no later one can be relied on.
+   * Finds the first level, from this number on, that applies to these facts. The search stops at a
+   * level whose applicability is unknown, since later levels cannot be relied on.
    *
-   * @param number counted from 1
+   * @param number the level to start at, counted from 1
    */
   public Optional<Reached> from(int number, Facts facts) {
     for (int i = number; i <= rungs.size(); i++) {
@@ -55,39 +55,39 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
   }
 
   /**
-   * What is to be found out before it can be told who sits on the first rung from this number on
-   * that is for the case, in words; empty when that can be told, or when no rung is for the case.
+   * Describes the missing facts needed to identify the owner of the first applicable level from
+   * this number on. Empty if the owner is known or no level applies.
    */
   public List<String> notKnown(int number, Facts facts) {
     return from(number, facts).map(its -> its.rung().notKnown(facts)).orElse(List.of());
   }
 
   /**
-   * A rung that a question comes to.
+   * A level that a disagreement reaches.
    *
-   * @param number of the rung, from 1
-   * @param owner who sits on it; empty while that is not known
+   * @param number the level's number, from 1
+   * @param owner its owner; empty while unknown
    */
   public record Reached(int number, Rung rung, Optional<Owner> owner) {}
 
   /**
-   * One rung.
+   * One escalation level.
    *
-   * @param routes who sits on it by kind of case: the first that is for the case
-   * @param within how long it has from when the question came to it; empty: as long as it takes
-   * @param rule its own rule; empty: the ladder's
+   * @param routes its owner by kind of case; the first matching route applies
+   * @param within the time allowed from when the level is reached; empty if unlimited
+   * @param rule its own rule; if empty, the path's rule applies
    */
   public record Rung(List<Route> routes, Optional<Limit> within, Optional<Rule> rule) {
     public Rung {
       routes = List.copyOf(routes);
     }
 
-    /** A rung of one owner, with no limit of its own. */
+    /** Creates a level with one owner and no time limit. */
     public Rung(Optional<Criterion> onlyWhen, Owner owner) {
       this(List.of(new Route(onlyWhen, owner)), Optional.empty(), Optional.empty());
     }
 
-    /** Whether anybody sits on it in a case with these facts. */
+    /** Returns whether any route applies to these facts. */
     Answer isFor(Facts facts) {
       return routes.stream()
           .map(route -> route.isFor(facts))
@@ -96,7 +96,7 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
           .orElse(Answer.NO);
     }
 
-    /** Who sits on it; nobody while it is not known which route is for the case. */
+    /** Returns the owner, or empty while the applicable route is unknown. */
     Optional<Owner> owner(Facts facts) {
       return routes.stream()
           .filter(route -> route.isFor(facts) != Answer.NO)
@@ -116,14 +116,14 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
   }
 
   /**
-   * What may not be done while a disagreement is open.
+   * Something that is blocked while a disagreement is open.
    *
-   * @param rule the rule that keeps it from being done
-   * @param moves steps of the review in which they disagree, or what they may come to
-   * @param reviews types of review that may not begin in the same case
-   * @param openedBy whose settlement opens it again; empty: anybody's
-   * @param unless what must be known of the case for it to be done all the same, such as who
-   *     directed it; empty: nothing lets it
+   * @param rule the rule that blocks it
+   * @param moves the blocked steps or outcomes in the disputed review
+   * @param reviews the review types that may not begin in the same case
+   * @param openedBy the owners whose settlement lifts the block; empty means any
+   * @param unless a condition that permits it anyway, such as who directed it; empty if there is no
+   *     exception
    */
   public record Block(
       Rule rule,
@@ -137,7 +137,7 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
       openedBy = List.copyOf(openedBy);
     }
 
-    /** Whether a settlement by this rung opens it again. */
+    /** Returns whether a settlement by this owner lifts the block. */
     public boolean isOpenedBy(Optional<Owner> settled) {
       return openedBy.isEmpty()
           || openedBy.stream()
@@ -145,7 +145,7 @@ public record Ladder(String id, String name, Rule rule, List<Rung> rungs, List<B
     }
   }
 
-  /** Who sits on a rung, in which cases. */
+  /** The owner of a level and the cases that it applies to. */
   public record Route(Optional<Criterion> onlyWhen, Owner owner) {
     private Answer isFor(Facts facts) {
       return onlyWhen.map(c -> c.judge(facts).answer()).orElse(Answer.YES);

@@ -4,17 +4,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A step of a review, or what it may come to.
+ * Matches a step of a review, optionally only with certain outcomes.
  *
- * @param outcomes options, outcomes or answers of the step; empty: the step itself, whatever it
- *     comes to
+ * @param outcomes the step's options, outcomes or answers; empty matches any
  */
 public record Move(String step, Set<String> outcomes) {
   public Move {
     outcomes = Set.copyOf(outcomes);
   }
 
-  /** Whether taking this step is it. Without an outcome the step itself is meant. */
+  /** Returns whether this step and outcome match. An empty outcome refers to the step itself. */
   public boolean is(String taken, Optional<String> outcome) {
     return step.equals(taken)
         && (outcomes.isEmpty() || outcome.map(outcomes::contains).orElse(false));

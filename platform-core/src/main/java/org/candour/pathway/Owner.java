@@ -17,31 +17,30 @@ import org.candour.criteria.Facts;
 import org.candour.tenancy.PersonId;
 
 /**
- * Who owes a duty or may take a step. Rules bind to posts, tags and bodies; people hold posts for
- * dates.
+ * The party that owes a duty or may take a step. Rules refer to posts, tags and bodies; people hold
+ * posts for a period.
  */
 public sealed interface Owner {
-  /** What the owner is called in the framework. */
+  /** Returns the owner's name in the framework. */
   String name();
 
-  /** As it stands in a sentence: "the Chief Nurse". */
+  /** Returns the name as used in a sentence, such as "the Chief Nurse". */
   String said();
 
-  /** "The" before a name that does not bring its own. */
   private static String withArticle(String name) {
     return name.startsWith("the ") ? name : "the " + name;
   }
 
-  /** A short stable code for due rows and filters. */
+  /** Returns a short, stable code for deadline rows and filters. */
   String code();
 
-  /** Whether this person answers for the owner on that day. */
+  /** Returns whether the person may act for this owner on that day. */
   boolean isHeldBy(PersonId person, LocalDate day, Seats in);
 
   /**
-   * What an owner needs to know to say who may act for it.
+   * The context needed to resolve who may act for an owner.
    *
-   * @param scrutinising the ids of the posts that scrutinise
+   * @param scrutinising the ids of the scrutiny posts
    */
   record Seats(
       Register register,
@@ -50,19 +49,22 @@ public sealed interface Owner {
       Facts facts,
       Set<String> scrutinising) {
 
-    /** The same where it is the holders of these posts who scrutinise. */
+    /** Returns a copy with these scrutiny posts. */
     public Seats scrutinisedBy(Set<String> posts) {
       return new Seats(register, bodies, appointments, facts, posts);
     }
 
-    /** Whoever scrutinises speaks for no agency, whichever employs them. */
+    /**
+     * Returns whether the person acts for the agency. A scrutineer acts for none, regardless of
+     * employer.
+     */
     boolean worksFor(PersonId person, LocalDate day, String agency) {
       return appointments.agenciesOf(person, day).contains(agency)
           && appointments.postsOf(person, day).stream().noneMatch(scrutinising::contains);
     }
   }
 
-  /** Everybody who works for an agency that carries this tag. */
+  /** All staff of agencies with this tag. */
   record AgencyTagged(String tag, String name) implements Owner {
     @Override
     public String said() {
@@ -81,7 +83,7 @@ public sealed interface Owner {
     }
   }
 
-  /** Everybody who works for one agency. */
+  /** All staff of one agency. */
   record OfAgency(String agency, String name) implements Owner {
     @Override
     public String said() {
@@ -117,7 +119,7 @@ public sealed interface Owner {
     }
   }
 
-  /** A body: whoever may take a seat in it for this case. */
+  /** A body, meaning any person who may take a seat in it for this case. */
   record OfBody(String body, String name) implements Owner {
     @Override
     public String said() {
@@ -139,7 +141,7 @@ public sealed interface Owner {
     }
   }
 
-  /** The chair of a body, as its chair rule names the post for this case. */
+  /** The chair of a body, as determined by its chair rule for this case. */
   record ChairOf(String body, String name) implements Owner {
     @Override
     public String said() {
@@ -164,7 +166,7 @@ public sealed interface Owner {
         || chair.agency().map(a -> sitsFor(a, body, person, day, in)).orElse(false);
   }
 
-  /** Where agencies chair in turn, it is their members with a voice who do. */
+  /** Where agencies chair in rotation, the chair is one of that agency's members with a voice. */
   private static boolean sitsFor(
       String agency, Body body, PersonId person, LocalDate day, Seats in) {
     return in.worksFor(person, day, agency)
@@ -173,11 +175,9 @@ public sealed interface Owner {
                 .anyMatch(offer -> offer.seat().hasAVoice());
   }
 
-  /** Agencies of which each owes an answer of its own. */
+  /** A set of agencies that each owe their own response. */
   sealed interface ByAgency extends Owner {
-    /**
-     * Which agencies owe one, where these have been named as involved. In the order of their ids.
-     */
+    /** Returns the agencies that owe a response, sorted by id, given those named as involved. */
     SortedSet<String> asked(Set<String> involved, Register register);
   }
 
@@ -205,10 +205,9 @@ public sealed interface Owner {
   }
 
   /**
-   * Every agency of the partnership, or every one with a tag, whether or not it is involved: each
-   * is asked.
+   * Every agency of the partnership, or every agency with a tag, whether involved or not.
    *
-   * @param tag empty for every agency there is
+   * @param tag empty for all agencies
    */
   record EveryAgency(Optional<String> tag, String name) implements ByAgency {
     @Override
@@ -236,7 +235,7 @@ public sealed interface Owner {
     }
   }
 
-  /** Whoever referred the case: they are told of it, and owe nothing by it. */
+  /** The referrer of the case, who can be notified but owes nothing. */
   record WhoeverReferred(String name) implements Owner {
     @Override
     public String said() {
@@ -254,7 +253,7 @@ public sealed interface Owner {
     }
   }
 
-  /** Somebody outside the service, such as a national panel. Others report what they answered. */
+  /** A party outside the service, such as a national panel. Users report its responses. */
   record Outside(String name) implements Owner {
     @Override
     public String said() {

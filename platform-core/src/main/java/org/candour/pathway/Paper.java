@@ -8,14 +8,15 @@ import org.candour.form.Field;
 import org.candour.rule.Rule;
 
 /**
- * A paper of a review: what it is drawn from, and who may see it when.
+ * A paper of a review: its sources, and who may see it when.
  *
- * @param review the type of review it belongs to
- * @param drawnFrom the steps whose answers it puts together; {@code referral} is the referral
- * @param seenBy who may see it, any one of them; empty: the framework does not say
- * @param draftUntil the step with which it stops being a draft; empty: it is never marked as one
- * @param merges the entries that it puts in one order, whoever gave them; empty: it shows each
- *     answer by itself
+ * @param review the review type it belongs to
+ * @param drawnFrom the steps whose answers it compiles; {@code referral} means the referral
+ * @param seenBy who may see it (any one match is enough); empty if not set
+ * @param draftUntil the step whose completion ends its draft status; empty if it is never marked as
+ *     a draft
+ * @param merges the entries to merge into one sequence across respondents; if empty, each response
+ *     is shown separately
  */
 public record Paper(
     String id,
@@ -26,7 +27,7 @@ public record Paper(
     List<Access> seenBy,
     Optional<String> draftUntil,
     Optional<Merge> merges) {
-  /** What stands for the referral among the steps. */
+  /** The pseudo step id of the referral. */
   public static final String REFERRAL = "referral";
 
   public Paper {
@@ -34,7 +35,7 @@ public record Paper(
     seenBy = List.copyOf(seenBy);
   }
 
-  /** A paper that is never marked as a draft. */
+  /** Creates a paper that is never marked as a draft. */
   public Paper(
       String id,
       String name,
@@ -46,21 +47,23 @@ public record Paper(
   }
 
   /**
-   * Entries of several answers in one order, as a combined chronology has them.
+   * Merges the entries of several responses into one sequence, as in a combined chronology.
    *
-   * @param question the question that takes several entries
+   * @param question the multi-entry question
    * @param by the part of each entry that holds its date
    */
   public record Merge(String question, String by) {}
 
-  /** What it is drawn from, as it stands in a sentence. */
+  /** Returns the name of a source step as used in a sentence. */
   public static String said(String step, ReviewType type) {
     return step.equals(REFERRAL)
         ? "the referral"
         : "“" + type.step(step).map(Step::name).orElse(step) + "”";
   }
 
-  /** The question for several whose entries it puts in order, as the first of its steps asks it. */
+  /**
+   * Returns the field whose entries are merged, as defined by the first source step that asks it.
+   */
   public Optional<Field> merged(ReviewType type) {
     return merges.flatMap(
         merge ->
@@ -71,7 +74,7 @@ public record Paper(
                 .findFirst());
   }
 
-  /** What is asked at one of the steps that it is drawn from. */
+  /** Returns the questions of a source step. */
   public static List<Ask> asks(String step, ReviewType type) {
     return step.equals(REFERRAL)
         ? type.referral().asks()
@@ -79,15 +82,15 @@ public record Paper(
   }
 
   /**
-   * Somebody who may see it.
+   * An audience of the paper.
    *
-   * @param after the step that must have been done
-   * @param until the step with which it ends
-   * @param once the step that they, or their agency, must have done themselves
+   * @param after the step that must be complete first
+   * @param until the step that ends access
+   * @param once the step that they or their agency must have completed themselves
    */
   public record Access(
       Owner who, Optional<String> after, Optional<String> until, Optional<String> once) {
-    /** As it stands in a list: who, and from when or until when. */
+    /** Describes the audience and its period of access, for a list. */
     public String words(UnaryOperator<String> step) {
       return who.said()
           + once.map(id -> ", once they have done " + step.apply(id)).orElse("")

@@ -6,11 +6,11 @@ import org.candour.criteria.Criterion;
 import org.candour.rule.Rule;
 
 /**
- * What may not be done in a review, whoever asks and whatever the step itself says.
+ * Something forbidden in a review, regardless of the user and of the step's own rules.
  *
- * @param name what is forbidden, in words
- * @param onlyWhen the cases in which it is; empty: in all
- * @param moves the steps, or what they may not come to; empty: it is only said
+ * @param name a description of what is forbidden
+ * @param onlyWhen the cases it applies to; empty means all
+ * @param moves the forbidden steps or outcomes; if empty, the prohibition is only displayed
  */
 public record Prohibition(Rule rule, String name, Optional<Criterion> onlyWhen, List<Move> moves) {
   public Prohibition {

@@ -6,9 +6,10 @@ import org.candour.criteria.Criterion;
 import org.candour.rule.Rule;
 
 /**
- * A case in which a step is taken only with a reason: "by telephone only where that is essential".
+ * A situation in which a step requires a reason, such as "by telephone only where that is
+ * essential".
  *
- * @param onlyWhen the cases it is owed in; empty: every case
- * @param held how a body has to meet for it to be owed; empty: however it meets
+ * @param onlyWhen the cases it applies to; empty means all
+ * @param held the meeting mode it applies to; empty means any
  */
 public record ReasonOwed(Rule rule, Optional<Criterion> onlyWhen, Optional<Mode> held) {}

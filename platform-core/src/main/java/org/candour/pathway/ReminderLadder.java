@@ -9,9 +9,9 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
 /**
- * When people are reminded of what they have to do, and who is told besides once it is overdue.
+ * When users are reminded of a task, and who else is notified once it is overdue.
  *
- * @param rule the rule it rests on; empty where the policy sets none
+ * @param rule the governing rule; empty if the policy sets none
  */
 public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
   private static final int USUAL_BEFORE = 2;
@@ -21,7 +21,9 @@ public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
     reminders = List.copyOf(reminders);
   }
 
-  /** Where a policy says nothing of it: two working days before, and on the working day after. */
+  /**
+   * Returns the default schedule: two working days before the deadline and one working day after.
+   */
   public static ReminderLadder usual() {
     return new ReminderLadder(
         Optional.empty(), List.of(Reminder.before(USUAL_BEFORE), Reminder.after(USUAL_AFTER)));
@@ -30,10 +32,10 @@ public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
   /**
    * One reminder.
    *
-   * @param days so many working days before or after the last day
-   * @param overdue whether it comes after the last day
-   * @param tells who is told besides
-   * @param ofThatAgency whether only those of them are told who are of the agency that owes it
+   * @param days the number of working days before or after the deadline
+   * @param overdue whether it is sent after the deadline
+   * @param tells who else is notified
+   * @param ofThatAgency whether to notify only those in the agency that owes the task
    */
   public record Reminder(int days, boolean overdue, List<Owner> tells, boolean ofThatAgency) {
     public Reminder {
@@ -48,7 +50,7 @@ public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
       return new Reminder(days, true, List.of(), false);
     }
 
-    /** Whether it comes where a policy says nothing of reminders. */
+    /** Returns whether its timing matches the default schedule. */
     public boolean isUsual() {
       return days == (overdue ? USUAL_AFTER : USUAL_BEFORE);
     }
@@ -72,8 +74,9 @@ public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
   }
 
   /**
-   * The one whose turn it is so many working days before the last day. The last before it is caught
-   * up on; an earlier one has its own day alone, since whoever was asked later knows.
+   * Returns the reminder due with this many working days left. The final reminder is sent late if
+   * missed; earlier ones are sent only on their own day, because a user asked after it already
+   * knows.
    */
   public Optional<Reminder> before(int left) {
     Optional<Reminder> last = before().min(Comparator.comparing(Reminder::days));
@@ -85,19 +88,19 @@ public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
     return reminders.stream().filter(one -> !one.overdue());
   }
 
-  /** The last one that came so many working days after the last day. */
+  /** Returns the latest reminder due this many working days after the deadline. */
   public Optional<Reminder> after(int since) {
     return reminders.stream()
         .filter(one -> one.overdue() && one.days() <= since)
         .max(Comparator.comparing(Reminder::days));
   }
 
-  /** The most working days before the last day on which anybody is reminded; 0 for none. */
+  /** Returns the largest offset before the deadline, in working days; 0 if there is none. */
   public int longestBefore() {
     return longest(false);
   }
 
-  /** The most working days after the last day on which anybody is reminded; 0 for none. */
+  /** Returns the largest offset after the deadline, in working days; 0 if there is none. */
   public int longestAfter() {
     return longest(true);
   }
@@ -110,12 +113,12 @@ public record ReminderLadder(Optional<Rule> rule, List<Reminder> reminders) {
         .orElse(0);
   }
 
-  /** Whether anybody is told but whoever owes it. */
+  /** Returns whether any reminder notifies people other than the task's owner. */
   public boolean tellsOthers() {
     return reminders.stream().anyMatch(one -> !one.tells().isEmpty());
   }
 
-  /** Each reminder in words, in the order of the policy. */
+  /** Describes each reminder, in policy order. */
   public List<Saying> sayings() {
     return reminders.stream().map(Reminder::saying).toList();
   }

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import org.candour.rule.Rule;
 
 /**
- * How long a partnership keeps what is personal in its records. What it says nothing of is kept.
+ * How long a partnership retains personal data. Data with no period set is retained indefinitely.
  *
- * @param cases for cases in which a review began
- * @param withoutReview for cases that were opened by mistake, or in which no review began
- * @param people for those who hold nothing in the partnership any more
+ * @param cases the periods for cases in which a review began
+ * @param withoutReview the period for cases opened by mistake or without a review
+ * @param people the period for people who no longer have a role in the partnership
  */
 public record Retention(
     List<KeptFor> cases,
@@ -26,33 +26,33 @@ public record Retention(
   }
 
   /**
-   * One time for which something is kept.
+   * A retention period.
    *
-   * @param reviews the types of review that it is for; none: all that are named nowhere else
+   * @param reviews the review types it applies to; empty means all types not named elsewhere
    */
   public record KeptFor(int months, List<String> reviews, Rule rule) {
     public KeptFor {
       reviews = List.copyOf(reviews);
     }
 
-    /** The amount in words: 25 years. */
+    /** Formats the period, such as "25 years". */
     public String words() {
       int count = months % YEAR == 0 ? months / YEAR : months;
       return count + (months % YEAR == 0 ? " year" : " month") + (count == 1 ? "" : "s");
     }
 
-    /** The last day on which it is kept. */
+    /** Returns the last day of retention. */
     public LocalDate from(LocalDate end) {
       return end.plusMonths(months);
     }
   }
 
-  /** Where a framework says nothing of it. */
+  /** Returns the rules for a framework that is silent on retention. */
   public static Retention notSet() {
     return new Retention(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** For a case with reviews of these types: the longest, and none where one of them has none. */
+  /** Returns the longest period among these review types, or empty if any type has none. */
   public Optional<KeptFor> ofCase(List<String> types) {
     if (types.isEmpty()) {
       return withoutReview;

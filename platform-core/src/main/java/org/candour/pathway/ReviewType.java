@@ -12,16 +12,16 @@ import org.candour.form.Field;
 import org.candour.rule.Rule;
 
 /**
- * A type of review: its tests, who may refer, and the steps it walks through.
+ * A type of review: its criteria, who may refer, and its steps.
  *
- * @param concept what it is in the field's shared terms
- * @param onlyWhen the cases it is for
- * @param prohibits what may not be done in it
- * @param blind by step, the steps that whoever takes it may not see until both have been taken
- * @param otherwise where a case goes that it is not for, in words; empty: not set
- * @param until the last day on which a referral may be received; empty: it does not end. A review
- *     that began by then goes on
- * @param mails by step, what is its own in the mails about it
+ * @param concept its meaning in shared terms
+ * @param onlyWhen the cases it applies to
+ * @param prohibits what is forbidden in it
+ * @param blind for each step, the steps that its taker may not see until both are complete
+ * @param otherwise text saying where a case goes if this type does not apply; empty if not set
+ * @param until the last day for receiving referrals; empty if open-ended. Reviews already begun
+ *     continue
+ * @param mails step-specific email settings, by step
  */
 public record ReviewType(
     String id,
@@ -45,7 +45,7 @@ public record ReviewType(
     mails = Map.copyOf(mails);
   }
 
-  /** A type of review of whose steps nothing is their own in mails. */
+  /** Creates a review type with no step-specific email settings. */
   public ReviewType(
       String id,
       String name,
@@ -64,7 +64,7 @@ public record ReviewType(
         otherwise, Map.of());
   }
 
-  /** A type of review that forbids nothing, hides nothing and does not end. */
+  /** Creates a review type with no prohibitions, blind steps or end date. */
   public ReviewType(
       String id,
       String name,
@@ -89,12 +89,12 @@ public record ReviewType(
         Optional.empty());
   }
 
-  /** The id of the pathway of the case itself, which is no review. */
+  /** The id of the case's own pathway, which is not a review. */
   public static final String OF_CASE = "";
 
   /**
-   * The duties of the case itself, whatever review follows: a pathway without tests, which begins
-   * with the first referral.
+   * Creates the pathway for the duties of the case itself, whichever review follows. It has no
+   * criteria and begins with the first referral.
    *
    * @param duties at least one
    */
@@ -102,7 +102,7 @@ public record ReviewType(
     return ofCase(duties, Map.of());
   }
 
-  /** The same where something is their own in the mails about them. */
+  /** Creates the case's own pathway with step-specific email settings. */
   public static ReviewType ofCase(List<Step> duties, Map<String, StepMails> mails) {
     Rule rule = duties.get(0).rule();
     return new ReviewType(
@@ -121,12 +121,11 @@ public record ReviewType(
         mails);
   }
 
-  /** Whether it is the pathway of the case itself. */
   public boolean isOfCase() {
     return id.equals(OF_CASE);
   }
 
-  /** A step and every step that comes after it, however far. */
+  /** Returns the step and all its direct and indirect successors. */
   public Set<String> from(String step) {
     return StepList.of(steps).from(step);
   }
@@ -136,51 +135,50 @@ public record ReviewType(
     return !earlier.equals(later) && from(earlier).contains(later);
   }
 
-  /** The steps with a limit that is to have passed before this one may come. */
+  /** Returns the steps that must be done a minimum time before this one. */
   public List<Step> aheadOf(String step) {
     return StepList.of(steps).aheadOf(step);
   }
 
   /**
-   * The limits that a step has because of what may only come so long after it: each counts back
-   * from the day that is planned for the other.
+   * Returns the deadlines implied by later steps' "not before" limits, each counted back from the
+   * later step's planned date.
    */
   public List<TimeLimit> countedBack(String step) {
     return StepList.of(steps).countedBack(step);
   }
 
-  /** Whether a limit of any step is counted from the day that is planned for this one. */
+  /** Returns whether any time limit is counted from this step's planned date. */
   public boolean countsFromPlanOf(String step) {
     return StepList.of(steps).countsFromPlanOf(step);
   }
 
-  /** What is asked when it is referred and at its steps. */
+  /** Returns the fields of the referral and of all steps. */
   public Stream<Field> questions() {
     return Stream.concat(
             referral.asks().stream(), steps.stream().flatMap(step -> step.asks().stream()))
         .map(Ask::field);
   }
 
-  /** What is its own in the mails about a step. */
+  /** Returns a step's email settings, or the defaults. */
   public StepMails mails(String step) {
     return mails.getOrDefault(step, StepMails.usual());
   }
 
-  /** The step of this id. */
   public Optional<Step> step(String step) {
     return StepList.of(steps).byId(step);
   }
 
-  /** The steps by id, in the order of the framework. */
+  /** Returns the steps by id, in framework order. */
   public Map<String, Step> byId() {
     return StepList.of(steps).byId();
   }
 
   /**
-   * How a referral comes in.
+   * The referral rules of a review type.
    *
-   * @param by who may refer; empty: anybody who works for an agency of the partnership
-   * @param facts the facts of the case that the form asks for
+   * @param by who may refer; empty means the staff of any agency in the partnership
+   * @param facts the case facts on the referral form
    * @param asks the questions about the referral itself
    */
   public record Referral(

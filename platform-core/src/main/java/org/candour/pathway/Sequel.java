@@ -3,10 +3,9 @@ package org.candour.pathway;
 import java.util.Set;
 
 /**
- * What follows for the review when a step comes to an option or outcome, beside the steps that come
- * after it.
+ * The effect of an option or outcome on the review, apart from enabling later steps.
  *
- * @param reopens earlier steps that are to be taken anew, with every step that comes after them
+ * @param reopens earlier steps to repeat, together with all their successors
  * @param closes whether it ends the review
  */
 public record Sequel(Set<String> reopens, boolean closes) {
@@ -14,7 +13,6 @@ public record Sequel(Set<String> reopens, boolean closes) {
     reopens = Set.copyOf(reopens);
   }
 
-  /** Nothing beside the steps that come after it. */
   public static Sequel none() {
     return new Sequel(Set.of(), false);
   }

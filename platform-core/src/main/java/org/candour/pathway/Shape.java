@@ -12,22 +12,22 @@ import org.candour.time.Limit;
 import org.candour.time.Recurrence;
 import org.candour.time.Window;
 
-/** The shape of a time limit. */
+/** The form of a time limit: a deadline, window, minimum gap, blackout or recurrence. */
 public sealed interface Shape {
-  /** The events it counts from. */
+  /** Returns the events it is counted from. */
   List<Anchor> anchors();
 
   /**
-   * What it asks, for whoever reads the policy: a sentence about "it", the step.
+   * Describes the limit for readers of the policy, referring to the step as "it".
    *
-   * @param steps what a step is called, by its id
+   * @param steps maps a step id to its name
    */
   Saying saying(UnaryOperator<String> steps);
 
-  /** Whether it has a last day, so that a thing can be late. */
+  /** Returns whether it sets a deadline, so that the step can be late. */
   boolean lastDay();
 
-  /** No later than so long after an event. */
+  /** A deadline a fixed time after an event. */
   record Within(Limit limit, Anchor anchor) implements Shape {
     @Override
     public List<Anchor> anchors() {
@@ -49,7 +49,7 @@ public sealed interface Shape {
     }
   }
 
-  /** Neither sooner nor later than a window after an event. */
+  /** A window that opens and closes at fixed times after an event. */
   record Between(Window window, Anchor anchor) implements Shape {
     @Override
     public List<Anchor> anchors() {
@@ -72,7 +72,7 @@ public sealed interface Shape {
     }
   }
 
-  /** Not before so long after another event. */
+  /** A minimum gap after an event. */
   record NotBefore(AtLeastBefore gap, Anchor anchor) implements Shape {
     @Override
     public List<Anchor> anchors() {
@@ -91,7 +91,7 @@ public sealed interface Shape {
     }
   }
 
-  /** Several clocks run and the earliest of them governs. */
+  /** Several deadlines, of which the earliest applies. */
   record Earliest(List<Within> of) implements Shape {
     public Earliest {
       of = List.copyOf(of);
@@ -115,7 +115,7 @@ public sealed interface Shape {
     }
   }
 
-  /** No fixed clock: the day is set case by case. */
+  /** No fixed limit: the date is set case by case. */
   record SetByCase(String says) implements Shape {
     @Override
     public List<Anchor> anchors() {
@@ -134,8 +134,8 @@ public sealed interface Shape {
   }
 
   /**
-   * At least so long before an event that is planned: it is due by then once there is a plan, and
-   * what is planned may come no sooner after it.
+   * A minimum lead time before a planned event. It sets a deadline once the event is planned, and
+   * the event may not follow any sooner.
    */
   record Ahead(AtLeastBefore gap, Anchor anchor) implements Shape {
     @Override
@@ -160,12 +160,12 @@ public sealed interface Shape {
   }
 
   /**
-   * Not so near to an event, before or after it.
+   * A blackout period before and after an event.
    *
-   * @param eachYear whether that holds for the same day of each later year too
+   * @param eachYear whether it also applies to anniversaries of the event
    */
   record NotNear(Limit gap, Anchor anchor, boolean eachYear) implements Shape {
-    /** Near to the event itself. */
+    /** Creates a blackout around the event only. */
     public NotNear(Limit gap, Anchor anchor) {
       this(gap, anchor, false);
     }
@@ -192,9 +192,9 @@ public sealed interface Shape {
   }
 
   /**
-   * Not on some days of the week.
+   * Excluded days of the week.
    *
-   * @param days empty: not on those on which nobody works
+   * @param days empty means all non-working days
    */
   record NotOn(Set<DayOfWeek> days) implements Shape {
     public NotOn {
@@ -217,7 +217,7 @@ public sealed interface Shape {
     }
   }
 
-  /** Not on some days, of each year or once. */
+  /** Excluded dates, either annual or one-off. */
   record NotBetween(Barred days) implements Shape {
     @Override
     public List<Anchor> anchors() {
@@ -236,9 +236,9 @@ public sealed interface Shape {
   }
 
   /**
-   * Again and again, counted from an event.
+   * A recurrence counted from an event.
    *
-   * @param until the step that ends it; empty: it goes on as long as the review is asked for
+   * @param until the step that ends it; if empty, it continues as long as the review is required
    */
   record Again(Recurrence recurrence, Anchor anchor, Optional<String> until) implements Shape {
     @Override

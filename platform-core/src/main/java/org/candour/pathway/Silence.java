@@ -1,13 +1,13 @@
 package org.candour.pathway;
 
-/** What it means that an endorser has not answered once a limit of the endorsement has passed. */
+/** What happens when an endorser has not responded by the deadline. */
 public enum Silence {
-  /** Nothing: the answer is waited for. */
+  /** The review keeps waiting for the response. */
   WAITS,
-  /** The endorser agrees: the decision goes on. */
+  /** The endorser is deemed to agree and the review continues. */
   AGREES,
-  /** The endorser refuses: the decision goes back. */
+  /** The endorser is deemed to refuse and the decision is returned. */
   REFUSES,
-  /** The framework does not say, so that it is waited for. */
+  /** The framework is silent, so the review keeps waiting. */
   NOT_SET
 }

@@ -7,11 +7,11 @@ import org.candour.body.frequency.Frequency;
 import org.candour.rule.Rule;
 
 /**
- * A duty that stands outside any one review and comes round.
+ * A recurring duty outside any one review.
  *
- * @param body the body that it stands with; empty: it stands with none
- * @param since the day it is counted from; empty: the day the framework takes effect
- * @param tells to whom what comes of it goes, in words
+ * @param body the body it belongs to, if any
+ * @param since the day it is counted from; if empty, the framework's effective date
+ * @param tells who receives the result, as text
  */
 public record StandingDuty(
     String id,

@@ -14,28 +14,27 @@ import org.candour.rule.Rule;
 
 /** One step of a review's pathway. */
 public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endorsement {
-  /** Its id within the review type. */
+  /** Returns the id, unique within the review type. */
   String id();
 
-  /** What people call it. */
   String name();
 
-  /** The rule it rests on. */
+  /** Returns the governing rule. */
   Rule rule();
 
-  /** When it belongs to the review and can begin. */
+  /** Returns the conditions under which the step applies and can begin. */
   Guard guard();
 
-  /** Its time limits, each with a rule of its own. */
+  /** Returns the time limits, each with its own rule. */
   List<TimeLimit> limits();
 
-  /** Who owes it or decides it. */
+  /** Returns the party that owes or decides the step. */
   Owner owner();
 
-  /** What is asked when it is done. */
+  /** Returns the questions asked on completion. */
   List<Ask> asks();
 
-  /** What follows for the review when it comes to this, beside the steps after it. */
+  /** Returns the effect of this outcome on the review, apart from enabling later steps. */
   default Sequel sequel(String outcome) {
     if (this instanceof Decision its) {
       return its.option(outcome).map(Choice::sequel).orElse(Sequel.none());
@@ -60,7 +59,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return named && duty.tells().isEmpty();
   }
 
-  /** Whether it may come to something that ends the review. */
+  /** Returns whether any outcome ends the review. */
   default boolean mayClose() {
     if (this instanceof Decision its) {
       return its.options().stream().anyMatch(o -> o.sequel().closes());
@@ -69,7 +68,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         && its.outcomes().stream().anyMatch(o -> o.sequel().closes());
   }
 
-  /** The conditions of its parts: a part is for those cases alone. */
+  /** Returns the conditions that restrict individual parts of the step to certain cases. */
   default Stream<Criterion> partly() {
     return Stream.of(
             limits().stream().flatMap(limit -> limit.onlyWhen().stream()),
@@ -78,7 +77,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         .flatMap(conditions -> conditions);
   }
 
-  /** How it comes round again, when it does. */
+  /** Returns the step's recurrence, if any. */
   default Optional<Shape.Again> again() {
     return limits().stream()
         .map(TimeLimit::shape)
@@ -88,15 +87,16 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   }
 
   /**
-   * Somebody must do something.
+   * A duty that an owner must perform.
    *
-   * @param answers the ways to answer it, where silence is none of them; empty: it is done or not
-   * @param tells who is told by doing it; empty: it is no notice
-   * @param byReferral whether the referral itself is it, so that nothing more has to be recorded
-   * @param involving the answers by which an agency says that it is involved: it is asked from then
-   *     on like one that was named
-   * @param agreedFirst whether the answer of an agency goes only once a manager of that agency, who
-   *     did not write it, has agreed
+   * @param answers the possible responses, which never include silence; empty if it is simply done
+   *     or not
+   * @param tells who is notified by it; empty if it is not a notice
+   * @param byReferral whether the referral itself completes it
+   * @param involving the responses by which an agency declares itself involved; it is then treated
+   *     like a named agency
+   * @param agreedFirst whether an agency's response needs approval from one of its managers other
+   *     than the author
    */
   record Obligation(
       String id,
@@ -121,14 +121,14 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       involving = Set.copyOf(involving);
     }
 
-    /** Who is told by doing it, in words. */
+    /** Returns the names of those notified. */
     public List<String> told() {
       return tells.stream().map(Owner::name).toList();
     }
 
     /**
-     * Whether this answer says it all: it is not the first, which gives what was asked for, and
-     * nothing has to be answered besides.
+     * Returns whether this response is complete by itself: it is not the first option, which
+     * supplies the requested information, and no mandatory question applies to it.
      */
     public boolean saysItAll(String answer) {
       return !answers.get(0).id().equals(answer)
@@ -137,7 +137,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
               .allMatch(ask -> !ask.onlyFor().isEmpty() && !ask.onlyFor().contains(answer));
     }
 
-    /** A duty to which nobody else has to agree before it is done. */
+    /** Creates a duty that needs no approval. */
     public Obligation(
         String id,
         String name,
@@ -154,7 +154,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           id, name, rule, guard, limits, owner, asks, answers, tells, byReferral, involving, false);
     }
 
-    /** A duty that is done by itself and involves nobody. */
+    /** Creates a duty that the referral does not complete and that involves no further agencies. */
     public Obligation(
         String id,
         String name,
@@ -170,12 +170,12 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   }
 
   /**
-   * A body or a post holder chooses.
+   * A decision by a body or post holder.
    *
-   * @param ladder where a disagreement goes; empty: the framework sets none
-   * @param recommends whether it is only a recommendation to whoever decides next
-   * @param business the kind of business it is for the body that decides; empty: none in particular
-   * @param businessWhen the cases in which it is of that kind; empty: every case
+   * @param ladder the escalation path for disagreements; empty if not set
+   * @param recommends whether it is only a recommendation to the next decision maker
+   * @param business its kind of business for the deciding body; empty for general business
+   * @param businessWhen the cases in which it is of that kind; empty means all
    */
   record Decision(
       String id,
@@ -197,7 +197,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       options = List.copyOf(options);
     }
 
-    /** A decision on no kind of business in particular. */
+    /** Creates a decision on general business. */
     public Decision(
         String id,
         String name,
@@ -225,15 +225,15 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     }
 
     /**
-     * The kind of business it is in a case with these facts. While that is not known it counts as
-     * that kind.
+     * Returns the kind of business for these facts. While the condition is unknown, the special
+     * kind applies.
      */
     public Optional<String> businessIn(Facts facts) {
       return business.filter(
           kind -> businessWhen.map(c -> c.judge(facts).answer() != Answer.NO).orElse(true));
     }
 
-    /** Why it cannot be told yet of which kind it is; empty when it can. */
+    /** Explains why the kind of business cannot be determined yet; empty if it can. */
     public Optional<String> businessNotKnown(Facts facts) {
       return businessWhen
           .filter(c -> !c.readsErased(facts))
@@ -242,18 +242,17 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           .map(Finding::why);
     }
 
-    /** The option of this id. */
     public Optional<Choice> option(String option) {
       return options.stream().filter(o -> o.id().equals(option)).findFirst();
     }
   }
 
   /**
-   * A second person or body answers a decision without owning it.
+   * A response to a decision by a second person or body that does not own it.
    *
-   * @param of the decision it answers
-   * @param silence what no answer means once a limit has passed
-   * @param returns how often it may send the decision back; empty: as often as it likes
+   * @param of the decision it responds to
+   * @param silence what happens if there is no response by the deadline
+   * @param returns how many times it may return the decision; empty if unlimited
    */
   record Endorsement(
       String id,
@@ -274,7 +273,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       outcomes = List.copyOf(outcomes);
     }
 
-    /** An endorsement that may send the decision back as often as it likes. */
+    /** Creates an endorsement that may return the decision any number of times. */
     public Endorsement(
         String id,
         String name,
@@ -289,7 +288,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       this(id, name, rule, guard, limits, owner, asks, of, outcomes, silence, Optional.empty());
     }
 
-    /** What no answer comes to; empty when it is waited for. */
+    /** Returns the outcome implied by no response, or empty if the review waits. */
     public Optional<EndorsementOutcome> silent() {
       return silence == Silence.AGREES
           ? first(EndorsementOutcome.Effect.PASSES)
@@ -302,19 +301,18 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       return outcomes.stream().filter(o -> o.effect() == effect).findFirst();
     }
 
-    /** Whether it may no longer send the decision back, having done so this often. */
+    /** Returns whether this many returns reach the limit. */
     public boolean hasSentBack(int times) {
       return returns.map(most -> times >= most).orElse(false);
     }
 
-    /** Its outcomes as a body chooses between them at a meeting. */
+    /** Returns the outcomes as options for a body to choose between at a meeting. */
     public List<Choice> options() {
       return outcomes.stream()
           .map(o -> new Choice(o.id(), o.label(), Optional.empty(), Optional.empty(), Set.of()))
           .toList();
     }
 
-    /** The outcome of this id. */
     public Optional<EndorsementOutcome> outcome(String outcome) {
       return outcomes.stream().filter(o -> o.id().equals(outcome)).findFirst();
     }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Steps in the order of the framework, each found by its id at once: a case is read by asking for
+ * An immutable list of steps in framework order, indexed by id because evaluating a case looks up
  * steps thousands of times.
  */
 final class StepList extends AbstractList<Step> implements RandomAccess {
@@ -28,7 +28,7 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
   private final Map<String, List<TimeLimit>> back = new HashMap<>();
   private final Set<String> planned = new HashSet<>();
 
-  /** The steps that come right after each. */
+  /** The direct successors of each step. */
   private final Map<String, Set<String>> next = new HashMap<>();
 
   private StepList(List<Step> steps) {
@@ -63,7 +63,10 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
     next.computeIfAbsent(earlier, id -> new LinkedHashSet<>()).add(step.id());
   }
 
-  /** The other end of "not before": what has to come first is due in time for what is planned. */
+  /**
+   * Derives the converse of a "not before" limit: the earlier step is due in time for the later
+   * step's planned date.
+   */
   private static TimeLimit back(Step step, TimeLimit limit, Shape.NotBefore its) {
     Anchor plan = new Anchor.StepPlanned(step.id(), "the day planned for “" + step.name() + "”");
     return new TimeLimit(limit.rule(), new Shape.Ahead(its.gap(), plan), false, Optional.empty());
@@ -91,7 +94,7 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
     return Collections.unmodifiableMap(byId);
   }
 
-  /** The steps with a limit that is to have passed before this one may come. */
+  /** Returns the steps that must be done a minimum time before this one. */
   List<Step> aheadOf(String step) {
     return Collections.unmodifiableList(ahead.getOrDefault(step, List.of()));
   }
@@ -100,12 +103,12 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
     return Collections.unmodifiableList(back.getOrDefault(step, List.of()));
   }
 
-  /** Whether a limit of any step is counted from the day that is planned for this one. */
+  /** Returns whether any time limit is counted from this step's planned date. */
   boolean countsFromPlanOf(String step) {
     return planned.contains(step);
   }
 
-  /** A step and every step that comes after it, however far. */
+  /** Returns the step and all its direct and indirect successors. */
   Set<String> from(String step) {
     return from.computeIfAbsent(step, this::reach);
   }

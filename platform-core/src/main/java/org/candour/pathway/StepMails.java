@@ -3,13 +3,12 @@ package org.candour.pathway;
 import java.util.Optional;
 
 /**
- * What is a step's own in the mails about it.
+ * Email settings specific to one step.
  *
- * @param reminders when people are reminded of it; empty: as of everything
- * @param notice what it says when it goes by mail, where it is a notice; empty: what it is called
+ * @param reminders its reminder schedule; if empty, the framework's applies
+ * @param notice the email text if the step is a notice; if empty, the step's name is used
  */
 public record StepMails(Optional<ReminderLadder> reminders, Optional<String> notice) {
-  /** Where nothing is. */
   static StepMails usual() {
     return new StepMails(Optional.empty(), Optional.empty());
   }

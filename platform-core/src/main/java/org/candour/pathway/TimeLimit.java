@@ -9,12 +9,12 @@ import org.candour.rule.Rule;
 import org.candour.time.Limit;
 
 /**
- * One time limit of a step. Missing it is marked, never refused; what a rule refuses is to plan or
- * act too early.
+ * One time limit of a step. Missing a deadline is flagged, never refused; only planning or acting
+ * too early is refused.
  *
- * @param target an aim, not a limit: passing it is shown but not called overdue
- * @param extension who may extend it; empty: it cannot be extended
- * @param onlyWhen the cases it is for; empty: every case
+ * @param target whether it is only a target, which is shown as passed but not as overdue
+ * @param extension who may extend it; empty if it cannot be extended
+ * @param onlyWhen the cases it applies to; empty means all
  */
 public record TimeLimit(
     Rule rule,
@@ -23,17 +23,17 @@ public record TimeLimit(
     Optional<Extension> extension,
     Optional<Criterion> onlyWhen) {
 
-  /** A limit for every case. */
+  /** Creates a limit that applies to all cases. */
   public TimeLimit(Rule rule, Shape shape, boolean target, Optional<Extension> extension) {
     this(rule, shape, target, extension, Optional.empty());
   }
 
   /**
-   * Who may extend a limit. Each extension names a new day and a reason.
+   * The authority to extend a limit. Each extension gives a new date and a reason.
    *
-   * @param upTo the most they may give in all, counted on from the day first due; empty: no most
-   * @param beyond who may give more than that; empty: nobody
-   * @param times how often they may; empty: as often as they like
+   * @param upTo the maximum total extension, counted from the original deadline; empty if unlimited
+   * @param beyond who may extend further, if any
+   * @param times the maximum number of extensions; empty if unlimited
    */
   public record Extension(
       Rule rule,
@@ -45,14 +45,14 @@ public record TimeLimit(
       by = List.copyOf(by);
     }
 
-    /** Somebody who may give more time as often as they like. */
+    /** Creates an authority with no limit on the number of extensions. */
     public Extension(Rule rule, List<Owner> by, Optional<Limit> upTo, Optional<Extension> beyond) {
       this(rule, by, upTo, beyond, Optional.empty());
     }
 
     /**
-     * Those whose turn it is, after more time was given so often. Where only a number is set,
-     * whoever comes next may once the one before has used it up.
+     * Returns the authorities available after this many extensions. If only a count is set, the
+     * next authority becomes available once the previous one has used it up.
      */
     public Stream<Extension> after(int given) {
       boolean usedUp = times.filter(most -> given >= most).isPresent();
@@ -63,17 +63,17 @@ public record TimeLimit(
           waits ? Stream.empty() : beyond.stream().flatMap(next -> next.after(left)));
     }
 
-    /** Somebody may extend it, and no most is set. */
+    /** Creates an authority with no limits. */
     public Extension(Rule rule, List<Owner> by) {
       this(rule, by, Optional.empty(), Optional.empty());
     }
 
-    /** This and those who may give more, in turn. */
+    /** Returns this authority followed by the higher ones. */
     public Stream<Extension> inTurn() {
       return Stream.concat(Stream.of(this), beyond.stream().flatMap(Extension::inTurn));
     }
 
-    /** Whoever may give something, in words. */
+    /** Returns the names of those who may extend, for display. */
     public String who() {
       return by.stream().map(Owner::name).collect(Collectors.joining(" or "));
     }

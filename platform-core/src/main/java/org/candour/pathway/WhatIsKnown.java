@@ -10,8 +10,8 @@ import org.candour.form.FieldKind;
 import org.candour.form.Option;
 
 /**
- * Where a framework asks agencies for something and puts no question, there is still room for what
- * they know. It may be left out, so it adds no rule.
+ * Adds a free-text question when a framework asks agencies for information but defines no question.
+ * It is optional, so it adds no rule.
  */
 final class WhatIsKnown {
   private static final Field FIELD =
@@ -25,7 +25,7 @@ final class WhatIsKnown {
 
   private WhatIsKnown() {}
 
-  /** These questions, and room for what is known where none belongs to the first answer. */
+  /** Appends the default question if none of these applies to the first response option. */
   static List<Ask> askedWith(List<Ask> asks, List<Option> answers) {
     Optional<String> first = answers.stream().map(Option::id).findFirst();
     boolean asked =

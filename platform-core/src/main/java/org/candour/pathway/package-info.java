@@ -1,6 +1,6 @@
 /**
- * What a review walks through: obligations, decisions, endorsements, time limits, ladders of
- * disagreement, prohibitions. May import all above.
+ * The steps of a review and their rules: obligations, decisions, endorsements, time limits,
+ * escalation paths and prohibitions. Depends only on lower-level domain packages.
  */
 @NullMarked
 package org.candour.pathway;

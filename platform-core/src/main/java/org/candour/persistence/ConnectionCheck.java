@@ -7,12 +7,14 @@ import org.candour.persistence.row.Address;
 import org.candour.persistence.sql.Sql;
 
 /**
- * Whether a connection keeps an instant as it is. A wrong zone setting shifts what is stored while
- * what is read back looks right, and some old servers drop the microseconds; both show here, before
- * anything is kept.
+ * Checks, before anything is stored, that the connection preserves timestamps. A wrong time zone
+ * setting shifts stored values while reads still look right, and some old servers drop
+ * microseconds.
  */
 final class ConnectionCheck {
-  /** In the hour that London's clocks skip, so that a local date-time anywhere on the way shows. */
+  /**
+   * Falls in the hour skipped by London's clock change, which exposes any conversion to local time.
+   */
   private static final Instant INSTANT = Instant.parse("2026-03-29T01:30:00.123456Z");
 
   private static final String COLUMN = "2026-03-29 01:30:00.123456";

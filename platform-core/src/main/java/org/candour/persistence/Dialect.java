@@ -9,7 +9,7 @@ import org.eclipse.persistence.internal.sessions.AbstractSession;
 import org.eclipse.persistence.platform.database.MySQLPlatform;
 import org.jspecify.annotations.Nullable;
 
-/** MySQL for EclipseLink, with connections that are in a transaction from the start. */
+/** The EclipseLink MySQL platform for connections that always have auto-commit off. */
 public final class Dialect extends MySQLPlatform {
   private static final long serialVersionUID = 1L;
 
@@ -17,11 +17,11 @@ public final class Dialect extends MySQLPlatform {
     supportsAutoCommit = false;
   }
 
-  /** The first statement begins it. */
+  /** Does nothing, because the first statement begins the transaction. */
   @Override
   public void beginTransaction(DatabaseAccessor accessor) {}
 
-  /** Far moments go as {@link ColumnTimes#sent} has them. */
+  /** Binds timestamps through {@link ColumnTimes#sent}, which handles extreme dates. */
   @Override
   public void setParameterValueInDatabaseCall(
       @Nullable Object value, PreparedStatement statement, int index, AbstractSession session)

@@ -52,7 +52,7 @@ record JpaRequests(Rows rows, Sql sql) implements Store.Requests {
         .get(0);
   }
 
-  /** One rule id a line. */
+  /** Maps a refusal row. Rule ids are stored one per line. */
   private static RefusalRow refusal(ResultSet row) throws SQLException {
     return new RefusalRow(
         new PersonId(row.getString(1)),
@@ -109,7 +109,10 @@ record JpaRequests(Rows rows, Sql sql) implements Store.Requests {
         row.getBoolean("refused"));
   }
 
-  /** Before there were several, each row was of the case. */
+  /**
+   * Parses the operation column. Unknown values default to a case read, the only kind in older
+   * rows.
+   */
   private static ReadKind what(String operation) {
     return Arrays.stream(ReadKind.values())
         .filter(o -> o.name().equalsIgnoreCase(operation))

@@ -15,11 +15,11 @@ import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailure;
 import org.eclipse.persistence.sessions.UnitOfWork;
 
-/** The store on an entity manager factory. A transaction has its own entity manager. */
+/** The JPA implementation of the store. Each transaction has its own entity manager. */
 public class JpaStore implements Store {
   private static final Logger LOG = Logger.getLogger(JpaStore.class.getName());
 
-  /** How long a statement may take that nobody waits for. */
+  /** The statement timeout for background work. */
   private static final Duration UNHURRIED = Duration.ofMinutes(5);
 
   private final EntityManagerFactory factory;
@@ -27,8 +27,10 @@ public class JpaStore implements Store {
   private final Optional<Duration> answer;
 
   /**
-   * @param renew gives up every connection there is, since their server lets nothing be written any
-   *     more, or keeps no more of their statements
+   * Creates the store.
+   *
+   * @param renew evicts all pooled connections; called when their server has become read-only or
+   *     cannot hold more prepared statements
    */
   JpaStore(EntityManagerFactory factory, Runnable renew) {
     this(factory, renew, Optional.empty());
@@ -68,15 +70,15 @@ public class JpaStore implements Store {
     }
   }
 
-  /** Does work that needs the connection itself. */
+  /** Runs plain SQL in a transaction. */
   <T> T withSql(Function<Sql, T> work) {
     return inTransaction(tx -> work.apply(((JpaTx) tx).sql()));
   }
 
   /**
-   * The transaction is begun on its connection now and not at the first write, so that every read
-   * is on that connection too. Asked only for the connection, EclipseLink may give one that commits
-   * each statement by itself; on such a one nothing would ever be undone.
+   * Begins the transaction on its connection now rather than at the first write, so that reads use
+   * the same connection. Otherwise EclipseLink may supply an auto-commit connection, on which
+   * nothing could be rolled back.
    */
   private Connection begin(EntityManager em) {
     em.getTransaction().begin();
@@ -86,7 +88,7 @@ public class JpaStore implements Store {
       if (connection.getAutoCommit()) {
         throw new IllegalStateException("the connection is in no transaction");
       }
-      if (answer.isPresent()) { // until the connection is given back
+      if (answer.isPresent()) { // applies until the connection returns to the pool
         connection.setNetworkTimeout(Runnable::run, (int) answer.get().toMillis());
       }
       return connection;
@@ -101,7 +103,7 @@ public class JpaStore implements Store {
         em.getTransaction().rollback();
       }
     } catch (RuntimeException gone) {
-      // the database undoes what a lost connection had begun, and why it was lost is known
+      // the database rolls back a lost connection's work, and the cause is already known
       LOG.log(Level.FINE, "a transaction could not be undone", gone);
     } finally {
       em.close();

@@ -10,9 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.flywaydb.core.api.FlywayException;
 
 /**
- * Lets one node at a time bring the tables of a Galera cluster up to date: the locks that Flyway
- * takes hold on one server alone. The turn is a table, since tables are made in the same order on
- * all servers.
+ * Lets one node at a time migrate the schema of a Galera cluster, where Flyway's locks apply to a
+ * single server only. The lock is a table, because all servers apply DDL in the same order.
  */
 final class MigrationTurn {
   private static final String TABLE = "migrating";
@@ -24,8 +23,8 @@ final class MigrationTurn {
   private MigrationTurn() {}
 
   /**
-   * Lets Flyway make its own table before there is another, or it would take the database for
-   * somebody else's. Where two nodes do that at a moment, one of them has to look again.
+   * Has Flyway create its history table before the lock table exists, or it would reject the
+   * database as non-empty. Retries in case two nodes do this at once.
    */
   static void prepare(Runnable nothing) {
     for (int left = TIMES; left > 0; left--) {
@@ -41,7 +40,7 @@ final class MigrationTurn {
     }
   }
 
-  /** Does it once no other node does. */
+  /** Runs the migration while holding the lock. */
   static void during(Connection owner, Runnable migration) throws SQLException {
     Instant last = Instant.now().plus(PATIENCE);
     while (!taken(owner)) {

@@ -19,18 +19,17 @@ import org.candour.proof.Verify;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Checks whole partnerships on a database, with no more rights than the service has and without the
- * service: plain JDBC, in a transaction that only reads.
+ * Verifies partnerships' audit trails directly in the database, without the service. It uses plain
+ * JDBC in a read-only transaction and needs only the service's own grants.
  */
 public final class RecordCheck {
   private RecordCheck() {}
 
   /**
-   * Checks the partnerships named, with commas between them, or all of them where none is, and
-   * prints what it finds.
+   * Verifies a comma-separated list of partnerships, or all if it is empty, and prints the results.
    *
-   * @param heads the folder with the copy of the signed heads outside the database
-   * @return {@link Verify#HOLDS}, {@link Verify#FAULT} or {@link Verify#UNCHECKED}, as a number
+   * @param heads the directory holding the external copy of the signed tree heads
+   * @return {@link Verify#HOLDS}, {@link Verify#FAULT} or {@link Verify#UNCHECKED}, as a string
    */
   public static String run(
       String url, String user, String password, String partnerships, String heads) {
@@ -61,7 +60,8 @@ public final class RecordCheck {
           to.println("There is no partnership “" + one + "” in this database.");
           worst = Math.max(worst, Verify.UNCHECKED);
         } else {
-          // the database is looked at anew after the folder, or it would lack a head signed between
+          // take a new database snapshot after reading the directory, or a head signed in between
+          // would be missing
           Outside outside = heads.outside(one);
           connection.rollback();
           Checked checked = check(sql, new PartnershipId(one), outside);
@@ -76,7 +76,7 @@ public final class RecordCheck {
     }
   }
 
-  /** Checks one of them in this transaction. */
+  /** Verifies one partnership in the current transaction. */
   public static Checked check(Sql sql, PartnershipId p, HeadsFolder heads) {
     try {
       return check(sql, p, heads.outside(p.value()));

@@ -6,14 +6,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the runtime user may do, table by table. A table not named here is out of its reach, and a
- * test holds that every table of the schema is named or is known not to be.
+ * The runtime user's grants, table by table. It has no access to unlisted tables. A test verifies
+ * that every table is either listed or deliberately excluded.
  */
 final class Rights {
   private static final Set<String> APPEND = Set.of("SELECT", "INSERT");
   private static final Set<String> KEEP = Set.of("SELECT", "INSERT", "UPDATE");
 
-  /** By table. A right may name columns, in brackets and in order. */
+  /** The privileges by table. A privilege may list columns, sorted and in parentheses. */
   static final Map<String, Set<String>> BY_TABLE = byTable();
 
   private Rights() {}
@@ -49,9 +49,11 @@ final class Rights {
       rights.put(table, KEEP);
     }
     rights.put("restored", Set.of("SELECT", "UPDATE(settled_at)"));
-    rights.put("refusal", Set.of("SELECT")); // what an earlier release kept
+    rights.put("refusal", Set.of("SELECT")); // written only by an earlier release
     rights.put("personal_value", Set.of("SELECT", "INSERT", "UPDATE(content,erased_at,salt)"));
-    rights.put("reply", Set.of("SELECT", "INSERT", "DELETE")); // an erasure removes those of a case
+    rights.put(
+        "reply",
+        Set.of("SELECT", "INSERT", "DELETE")); // an erasure deletes a case's stored responses
     rights.put("pace", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("due", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("outbox", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
@@ -88,7 +90,7 @@ final class Rights {
     return Map.copyOf(rights);
   }
 
-  /** Every right as one line, "UPDATE due", sorted. */
+  /** Returns each grant as a line such as "UPDATE due", sorted. */
   static Set<String> lines() {
     Set<String> lines = new TreeSet<>();
     BY_TABLE.forEach((table, rights) -> rights.forEach(right -> lines.add(right + " " + table)));

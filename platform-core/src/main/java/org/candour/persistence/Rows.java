@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * JPA as this store uses it: named queries whose rows nobody tracks, and inserts that reach the
- * database at once, a kind at a time. Rows have no relations, so JPA would not know which of two
- * kinds is the parent.
+ * A thin JPA wrapper: named queries that return unmanaged entities, and inserts that are flushed at
+ * once. Entities have no relationships, so JPA could not order parent and child inserts itself.
  */
 record Rows(EntityManager em) {
   <T> List<T> list(String query, Class<T> type, Map<String, Object> named) {
@@ -43,8 +42,8 @@ record Rows(EntityManager em) {
   }
 
   /**
-   * Makes the named queries read rows that nobody tracks or remembers. Done once, before the first
-   * use: said with each use, EclipseLink would prepare the query anew each time.
+   * Makes the named queries read-only and uncached. Done once at start-up, because setting the
+   * hints per call would make EclipseLink prepare the query each time.
    */
   static void prepare(EntityManagerFactory factory) {
     EntityManager em = factory.createEntityManager();

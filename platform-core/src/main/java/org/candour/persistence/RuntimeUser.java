@@ -10,7 +10,10 @@ import org.candour.persistence.row.Address;
 import org.candour.persistence.row.NamedServers;
 import org.candour.persistence.sql.Sql;
 
-/** The user the service runs as: made if need be, with exactly the rights of {@link Rights}. */
+/**
+ * Creates the database user that the service runs as, if needed, and gives it exactly the grants in
+ * {@link Rights}.
+ */
 record RuntimeUser(Connection owner, String address, String user, String password) {
 
   RuntimeUser {
@@ -22,7 +25,7 @@ record RuntimeUser(Connection owner, String address, String user, String passwor
 
   void bringUp() throws SQLException {
     String account = account();
-    // without any right it could not enter the database to say what rights it has
+    // without any grant it could not connect to the database to list its grants
     execute("grant " + on("SELECT partnership") + " to " + account);
     Set<String> has = has();
     Set<String> wanted = Rights.lines();
@@ -39,7 +42,7 @@ record RuntimeUser(Connection owner, String address, String user, String passwor
   }
 
   /**
-   * Its name and host as the server knows it, once it can sign in; it is made if it is not there.
+   * Returns the account as the server knows it (user and host), creating it if it cannot log in.
    */
   private String account() throws SQLException {
     try {
@@ -81,7 +84,9 @@ record RuntimeUser(Connection owner, String address, String user, String passwor
     }
   }
 
-  /** The rights it has, as its own session sees them: the owner may not look at another's. */
+  /**
+   * Reads the user's grants through its own session, because the owner may not see another user's.
+   */
   private Set<String> has() throws SQLException {
     try (Connection runtime = NamedServers.connect(address, user, password)) {
       Sql sql = new Sql(runtime);
@@ -108,7 +113,7 @@ record RuntimeUser(Connection owner, String address, String user, String passwor
     }
   }
 
-  /** The rights of whoever is signed in, written as {@link Rights#lines} writes them. */
+  /** Returns the current user's grants in the format of {@link Rights#lines}. */
   static Set<String> rights(Sql sql) {
     Set<String> rights = new TreeSet<>(tableRights(sql));
     rights.addAll(columnRights(sql));

@@ -13,24 +13,25 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 
 /**
- * The tables and who may do what to them. Two users share the work: the owner migrates, the runtime
- * user serves and has no right to change or remove what is written once. The runtime user's rights
- * are given table by table after every migration, since a right given on the whole database cannot
- * be taken back for one table.
+ * Migrates the schema and manages its grants.
+ *
+ * <p>There are two database users: the owner migrates, and the runtime user serves requests and
+ * cannot update or delete append-only data. The runtime user's grants are set per table after every
+ * migration, because a database-wide grant cannot be revoked for a single table.
  */
 public final class Schema {
-  /** The word for the newest schema there is. */
+  /** The Flyway target for the newest schema version. */
   public static final String LATEST = "latest";
 
-  /** The word for a schema that has only the list of what was migrated. */
+  /** The Flyway target that creates only the schema history table. */
   static final String NOTHING = "0?";
 
   private Schema() {}
 
   /**
-   * The address with the settings the store needs, for whoever hands it to a connection pool. A
-   * setting the address names itself stays. On a cluster a server first takes in what was written
-   * on the others, or the next page would not show what was just saved.
+   * Completes a JDBC URL with the settings that the store needs, for use in a connection pool.
+   * Settings already in the URL are preserved. On a cluster it enables {@code wsrep_sync_wait}, so
+   * that the next page shows what was just saved on another server.
    */
   public static String address(String url, String user, String password) throws SQLException {
     String address = Address.complete(url);
@@ -42,11 +43,11 @@ public final class Schema {
   }
 
   /**
-   * Migrates to the newest schema, makes the runtime user if the owner may, and brings its rights
-   * to what they should be. May be done at every start.
+   * Migrates to the newest schema, creates the runtime user if the owner is allowed to, and
+   * synchronises its grants. Safe to run at every start.
    *
-   * @throws IllegalStateException saying what to do, when the server is too old, when it would not
-   *     let the owner make triggers, or when the runtime user cannot be made or may do too much
+   * @throws IllegalStateException with a remedy, if the server is too old or does not let the owner
+   *     create triggers, or if the runtime user cannot be created or has excessive grants
    */
   public static void bringUp(
       String url,
@@ -77,7 +78,7 @@ public final class Schema {
     }
   }
 
-  /** Brings an empty database, or one with an earlier schema, to that of a version. */
+  /** Migrates an empty or older database to the given schema version. */
   public static void bringTo(String url, String user, String password, String version) {
     String address = Address.complete(url);
     try (Connection owner = NamedServers.connect(address, user, password)) {
@@ -89,8 +90,9 @@ public final class Schema {
   }
 
   /**
-   * The schema of a database with partnerships in it that this release would change; nothing where
-   * it would not. After a migration that failed no other is begun.
+   * Returns the current schema version if the database has partnerships and pending migrations;
+   * otherwise an empty string. Also empty after a failed migration, since no further one will
+   * start.
    */
   public static String behind(String url, String user, String password) {
     String address = Address.complete(url);
@@ -110,7 +112,7 @@ public final class Schema {
     }
   }
 
-  /** The newest schema that this release knows. */
+  /** Returns the newest schema version in this release. */
   public static int newest(String url, String user, String password) {
     return Stream.of(flyway(Address.complete(url), user, password, LATEST).info().all())
         .mapToInt(one -> one.getVersion().getMajor().intValue())

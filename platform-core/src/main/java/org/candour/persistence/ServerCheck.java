@@ -6,10 +6,10 @@ import java.sql.SQLException;
 import java.util.List;
 import org.candour.persistence.sql.Sql;
 
-/** What must be so of a server before anything is migrated on it. */
+/** Checks that the database server meets the prerequisites for migration. */
 record ServerCheck(Connection owner) {
 
-  /** Whether it is one of a Galera cluster. */
+  /** Returns whether the server is part of a Galera cluster. */
   boolean cluster() {
     return on("wsrep_on");
   }
@@ -32,8 +32,8 @@ record ServerCheck(Connection owner) {
   }
 
   /**
-   * With binary logging on, a server lets only a SUPER user make triggers (error 1419). A Galera
-   * cluster counts as such a log, whether one is written or not.
+   * With binary logging on, only a SUPER user may create triggers (error 1419). A Galera cluster
+   * has the same restriction even without a binary log.
    */
   private void checkTriggersAllowed() {
     if ((on("log_bin") || cluster()) && !on("log_bin_trust_function_creators") && !superUser()) {

@@ -7,7 +7,10 @@ import org.candour.casework.store.Store;
 import org.candour.persistence.sql.Sql;
 import org.candour.proof.Octets;
 
-/** A bucket is kept as the moment at which it is full again, by the database's clock. */
+/**
+ * Token buckets for rate limits. Each is stored as the time at which it will be full again, by the
+ * database clock.
+ */
 record SqlAsked(Sql sql) implements Store.Asked {
 
   @Override
@@ -25,7 +28,10 @@ record SqlAsked(Sql sql) implements Store.Asked {
     return taken > 0 ? Optional.empty() : empty(bucket, spare, micros);
   }
 
-  /** There is none in it, or there was no such bucket. */
+  /**
+   * Handles a failed take: returns the time to wait if the bucket is empty, or creates the bucket
+   * if it is missing.
+   */
   private Optional<Duration> empty(Octets bucket, long spare, long micros) {
     Optional<Duration> full =
         sql

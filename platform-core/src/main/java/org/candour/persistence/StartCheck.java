@@ -19,9 +19,9 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 
 /**
- * What a start looks at once the tables stand: whether the clocks agree, and whether attached files
- * open by the key that the service has. It stops no start: somebody may have lost that key and go
- * on without those files.
+ * Start-up checks that run after migration: the clocks agree, and the configured key decrypts
+ * attachments. They only warn, because an operator who has lost the key may need to continue
+ * without those files.
  */
 public final class StartCheck {
   private static final Duration APART = Duration.ofMinutes(1);
@@ -35,9 +35,9 @@ public final class StartCheck {
   }
 
   /**
-   * What is to be seen to, a sentence a line; nothing where all is as it should be.
+   * Runs the checks and returns one warning per line, or an empty string.
    *
-   * @param filesKey the file with the key that opens attached files
+   * @param filesKey the path of the key file for attachments
    */
   public static String run(String url, String user, String password, String filesKey)
       throws SQLException, IOException {
@@ -64,7 +64,10 @@ public final class StartCheck {
                 + " right.");
   }
 
-  /** Heads are signed by the clock alone: in a sandbox too, whose days run ahead. */
+  /**
+   * Warns if the newest tree head is dated in the future. Heads always use the real clock, even in
+   * a sandbox.
+   */
   private Optional<String> record() {
     return sql.query(
             "select max(h.made_at) from (select partnership, max(counter) as counter"

@@ -5,7 +5,9 @@ import jakarta.persistence.Persistence;
 import java.util.Map;
 import javax.sql.DataSource;
 
-/** The one persistence unit, opened by the application itself and not by the server. */
+/**
+ * Opens the single persistence unit, which is application-managed rather than container-managed.
+ */
 final class StoreUnit {
   private StoreUnit() {}
 

@@ -3,18 +3,18 @@ package org.candour.persistence;
 import java.time.Duration;
 
 /**
- * How long the database is waited for.
+ * Database timeouts.
  *
- * @param free for a free connection, and until a server lets a new one in
- * @param answer for the answer to a statement
- * @param row for a row that somebody else has locked
+ * @param free the wait for a pooled connection or a new login
+ * @param answer the wait for a statement's result
+ * @param row the wait for a row lock
  */
 record Waits(Duration free, Duration answer, Duration row) {
-  /** Nobody waits longer than a quarter of a minute for a page, tried again included. */
+  /** For interactive requests: a page waits at most 15 seconds, including retries. */
   static final Waits OF_PEOPLE =
       new Waits(Duration.ofSeconds(3), Duration.ofSeconds(8), Duration.ofSeconds(4));
 
-  /** Commands read the whole record. */
+  /** For commands, which read the whole audit trail. */
   static final Waits OF_COMMANDS =
       new Waits(Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofSeconds(50));
 }

@@ -1,7 +1,8 @@
 /**
- * The store on a database: JPA rows, SQL for cases and for what JPA has no words for, the schema
- * and its grants. May import casework's port and its records, tenancy, proof, JPA, JDBC, Flyway and
- * CDI; nothing imports it but what starts the service.
+ * The database implementation of the store: JPA entities, plain SQL for cases and for what JPA
+ * cannot express, and the schema and its grants. May depend on the repository interfaces and their
+ * records, the tenancy and proof packages, JPA, JDBC, Flyway and CDI. Only start-up code depends on
+ * it.
  */
 @NullMarked
 package org.candour.persistence;

@@ -13,12 +13,12 @@ import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
 import org.apache.pdfbox.util.Matrix;
 
 /**
- * A page of an attached file, or a picture, as ink that is drawn on a page of the booklet.
+ * A page of an attached file, or an image, as a graphic to draw on a booklet page.
  *
- * @param turn by how many degrees it is turned to the right to stand upright
+ * @param turn the clockwise rotation in degrees that makes it upright
  */
 record AttachedSheet(PDXObject ink, float width, float height, int turn) {
-  /** What is kept free for the marking, the number and what the page is, in points. */
+  /** The margins reserved for the protective marking, page number and caption, in points. */
   private static final float SIDE = 40;
 
   private static final float TOP = 92;
@@ -40,12 +40,11 @@ record AttachedSheet(PDXObject ink, float width, float height, int turn) {
     return turn % 180 == 0 ? height : width;
   }
 
-  /** Whether it is wider than high. */
   boolean lies() {
     return wide() > high();
   }
 
-  /** Draws it, as large as there is room for. A screen reader passes over it. */
+  /** Draws it as large as will fit, marked as an artifact so that screen readers skip it. */
   void drawOn(PDDocument booklet, PDPage page) throws IOException {
     PDRectangle box = page.getMediaBox();
     float roomWide = box.getWidth() - 2 * SIDE;

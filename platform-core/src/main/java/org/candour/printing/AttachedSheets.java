@@ -34,8 +34,8 @@ import org.candour.printing.Booklet.Body.Attached;
 import org.candour.printing.Booklet.Unfit;
 
 /**
- * Takes over what is to be seen of attached files, page by page, and nothing else: no script, form
- * field, link or file within the file.
+ * Imports only the visible content of attached files, page by page. Scripts, form fields, links and
+ * embedded files are not copied.
  */
 final class AttachedSheets {
   private static final long LARGEST = 60L << 20;
@@ -47,22 +47,25 @@ final class AttachedSheets {
 
   private static final int MOST_PAGES = 500;
 
-  /** What one page may unpack to, and a picture, in bytes: a file of 1 MB can hold one of 1 GB. */
+  /**
+   * Decompression-bomb limits, in bytes per page and pixels per image: a 1 MB file can expand to 1
+   * GB.
+   */
   private static final long MOST_INK = 50L << 20;
 
   private static final long MOST_POINTS = 15_000_000;
 
-  /** Other ways to pack a page than the usual one unpack a thousandfold at most. */
+  /** The maximum expansion ratio assumed for filters other than Flate. */
   private static final long MOST_PACKED = 1000;
 
   static {
-    ImageIO.setUseCache(false); // it would write the pictures to the disk while it reads them
+    ImageIO.setUseCache(false); // the cache would write images to disk while reading them
   }
 
   private long taken;
   private int pagesTaken;
 
-  /** Why a file cannot be printed. */
+  /** Thrown when a file cannot be printed. */
   static final class NotFit extends Exception {
     private static final long serialVersionUID = 1L;
     private final Unfit why;
@@ -109,7 +112,7 @@ final class AttachedSheets {
 
   private static AttachedSheet picture(byte[] file, boolean jpeg, PDDocument keeps)
       throws IOException, NotFit {
-    if (jpeg) { // it is taken as it is, and never unpacked
+    if (jpeg) { // embedded as is, without decoding
       Photo photo = Photo.of(file);
       return AttachedSheet.of(JPEGFactory.createFromByteArray(keeps, photo.jpeg()), photo.turn());
     }
@@ -158,8 +161,8 @@ final class AttachedSheets {
         PDPage page = theirs.getPage(i);
         addInk(theirs, page);
         int turn = page.getRotation();
-        page.setRotation(0); // left to the library, a turned page comes out squeezed
-        page.setMediaBox(page.getCropBox()); // and a cut one out of its place
+        page.setRotation(0); // PDFBox would distort a rotated page
+        page.setMediaBox(page.getCropBox()); // and misplace a cropped one
         sheets.add(AttachedSheet.of(layers.importPageAsForm(theirs, i), turn));
       }
       pagesTaken += pages;
@@ -170,7 +173,7 @@ final class AttachedSheets {
   private static PDDocument opened(byte[] file) throws IOException, NotFit {
     try {
       return Loader.loadPDF(file);
-    } catch (InvalidPasswordException | LinkageError e) { // the latter as LockedPdf says
+    } catch (InvalidPasswordException | LinkageError e) { // see LockedPdf for the LinkageError
       throw new NotFit(Unfit.LOCKED);
     }
   }
@@ -195,8 +198,8 @@ final class AttachedSheets {
   }
 
   /**
-   * Makes part of the page what was written on it afterwards: stamps, text boxes, highlights. It
-   * would be left behind.
+   * Flattens annotations such as stamps, text boxes and highlights into the page, or they would be
+   * lost.
    */
   private static void addInk(PDDocument theirs, PDPage page) throws IOException {
     for (PDAnnotation note : page.getAnnotations()) {

@@ -6,11 +6,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Shares the width of a page among the columns of a table: each gets room for its longest word, and
- * the rest goes to those with much text. Left to the library, one long text cuts all other words.
+ * Allocates the page width among a table's columns. Each gets room for its longest word, and the
+ * rest is shared by amount of text. With the library's own layout, one long text would break the
+ * words in all other columns.
  */
 final class ColumnWidths {
-  /** In letters, as all of these. */
+  /** The page width in characters, the unit of all these constants. */
   private static final int PAGE = 92;
 
   private static final int BETWEEN = 2;
@@ -19,7 +20,7 @@ final class ColumnWidths {
 
   private ColumnWidths() {}
 
-  /** In hundredths of the page, from the left. */
+  /** Returns the column widths as percentages of the page, from the left. */
   static List<Integer> of(Passage.Table table) {
     int columns = table.heads().size();
     int[] least = new int[columns];

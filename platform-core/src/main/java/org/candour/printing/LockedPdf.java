@@ -5,20 +5,20 @@ import org.apache.pdfbox.io.RandomAccessRead;
 import org.apache.pdfbox.pdfparser.PDFParser;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 
-/** Tells whether a PDF opens for those only who have a password or a certificate. */
+/** Detects PDFs that need a password or certificate to open. */
 public final class LockedPdf {
   private LockedPdf() {}
 
   /**
-   * Whether this one does. Many are encrypted and open for everybody, so it is tried. Nothing is
-   * read for it but the list of its parts; whether it is damaged is not asked.
+   * Returns whether the PDF is locked. Many encrypted PDFs open without a password, so this tries
+   * to open it. It reads only the cross-reference table and does not report damage.
    */
   public static boolean is(RandomAccessRead pdf) {
     try {
       new PDFParser(pdf).parse(false).close();
       return false;
     } catch (InvalidPasswordException | LinkageError locked) {
-      return true; // the library needs another one, which is not here, to look at certificates
+      return true; // certificate encryption needs an optional library that is not bundled
     } catch (IOException | RuntimeException damaged) {
       return false;
     }

@@ -20,7 +20,10 @@ record Markup(String title, String marking, Typeface face) {
   /** The start of a placeholder link to a part, whose pages are in another segment. */
   static final String PART_LINK = "part://";
 
-  /** Nobody sees it. It comes with pasted text, and an accessible PDF must not have it. */
+  /**
+   * The byte order mark. It is invisible, arrives with pasted text and is not allowed in an
+   * accessible PDF.
+   */
   private static final int ORDER_MARK = 0xfeff;
 
   private static final String STYLES =
@@ -167,10 +170,10 @@ record Markup(String title, String marking, Typeface face) {
         : Stream.of(((Passage.Words) passage).text());
   }
 
-  /** As text in the page: nothing in it is read as markup, and what XML does not take is gone. */
+  /** Escapes text for HTML and XML and removes characters that XML does not allow. */
   static String plain(String text) {
     StringBuilder out = new StringBuilder(text.length() + 16);
-    // an accent that stands as a sign of its own, as on Macs, would be drawn beside its letter
+    // a combining accent, as typed on a Mac, would be drawn beside its letter
     Normalizer.normalize(LineBreaks.normalize(text), Normalizer.Form.NFC)
         .codePoints()
         .filter(
@@ -194,7 +197,7 @@ record Markup(String title, String marking, Typeface face) {
     return out.toString();
   }
 
-  /** As a text in a sheet of styles, which stands in the page itself. */
+  /** Quotes text as a string for the inline style sheet, keeping only safe characters. */
   private static String quoted(String text) {
     StringBuilder out = new StringBuilder("'");
     text.codePoints()

@@ -3,11 +3,11 @@ package org.candour.printing;
 import java.util.List;
 
 /**
- * A piece of a paper that the service writes itself. A page in a browser and a printed one are made
- * from the same, so that they say the same.
+ * A block of content in a paper that the service generates. The web page and the printed document
+ * are built from the same passages, so they always agree.
  */
 public sealed interface Passage {
-  /** How many places of it have a page number of their own. */
+  /** Returns how many locations in it have their own page number. */
   default int marks() {
     return 1;
   }
@@ -15,10 +15,9 @@ public sealed interface Passage {
   /** A paragraph. */
   record Words(String text) implements Passage {}
 
-  /** What the text after it is about. */
   record Heading(String text) implements Passage {}
 
-  /** A list with a dot before each of its texts. */
+  /** A bulleted list. */
   record Points(List<String> texts) implements Passage {
     public Points {
       texts = List.copyOf(texts);
@@ -28,7 +27,7 @@ public sealed interface Passage {
   /** A question and its answer. */
   record Answer(String question, String text) implements Passage {}
 
-  /** Rows in columns. Each row has a page number of its own. */
+  /** A table. Each row has its own page number. */
   record Table(String name, List<String> heads, List<List<String>> rows) implements Passage {
     public Table {
       heads = List.copyOf(heads);

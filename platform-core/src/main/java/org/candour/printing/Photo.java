@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** A JPEG without what the camera wrote into it: place, time and owner. */
+/** A JPEG with the camera's metadata, such as location, time and owner, removed. */
 final class Photo {
   private static final int PICTURE = 0xda;
   private static final int EXIF = 0xe1;
@@ -22,20 +22,20 @@ final class Photo {
     this.turn = turn;
   }
 
-  /** The picture alone, not coded again. */
+  /** Returns the image data, which is not re-encoded. */
   byte[] jpeg() {
     return jpeg;
   }
 
-  /** By how many degrees it has to be turned to the right to stand as it was taken. */
+  /** Returns the clockwise rotation in degrees given by the EXIF orientation. */
   int turn() {
     return turn;
   }
 
   /**
-   * The photo in this file.
+   * Strips the metadata from a JPEG file.
    *
-   * @throws IOException when it is none, or damaged
+   * @throws IOException if it is not a JPEG or is damaged
    */
   static Photo of(byte[] file) throws IOException {
     ByteBuffer in = ByteBuffer.wrap(file);

@@ -14,20 +14,21 @@ import org.candour.printing.Booklet.Printed;
  * memory use does not grow with its length.
  */
 public final class Printer {
-  /** Kept, since a logger that nobody holds forgets its level. */
+  /** Held in a field, because a garbage-collected logger loses its level. */
   private static final Logger LIBRARY = Logger.getLogger("org.apache.pdfbox");
 
   static {
-    LIBRARY.setLevel(Level.SEVERE); // it says of each page which typeface it takes for another
+    LIBRARY.setLevel(Level.SEVERE); // it logs a font substitution for every page
     XRLog.listRegisteredLoggers().forEach(name -> XRLog.setLevel(name, Level.SEVERE));
-    if (System.getProperty("pdfbox.fontcache") == null) { // or it writes into the home folder
+    if (System.getProperty("pdfbox.fontcache")
+        == null) { // otherwise it writes to the user's home directory
       System.setProperty("pdfbox.fontcache", System.getProperty("java.io.tmpdir", "."));
     }
   }
 
   private final Typeface face = new Typeface();
 
-  /** What takes more pages than are kept for it. */
+  /** Thrown when a part needs more pages than are reserved for it. */
   public static final class NoRoom extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -58,7 +59,7 @@ public final class Printer {
     }
   }
 
-  /** Prints one paper that the service writes itself: tagged text from its first page on. */
+  /** Prints a single generated paper as tagged text, without a cover. */
   public void print(WrittenPaper paper, OutputStream out) throws IOException {
     try (Typeface.Fonts fonts = face.load()) {
       new PrintJob(new Markup(paper.title(), paper.marking(), face), fonts, out).print(paper);

@@ -17,16 +17,16 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
 
-/** DejaVu Sans: it has the letters of all languages of Europe, and of Vietnamese names. */
+/** The embedded font, DejaVu Sans, which covers all European languages and Vietnamese names. */
 final class Typeface {
-  /** What it is called in a sheet of styles. */
+  /** The font family name in the style sheet. */
   static final String NAME = "Booklet";
 
   private static final String FOLDER = "/net/sf/jasperreports/fonts/dejavu/";
   private static final int NORMAL = 400;
   private static final int BOLD = 700;
 
-  /** Where the list of a typeface's tables begins, and how long each line of it is. */
+  /** The offset of the TrueType table directory and the size of each record in it. */
   private static final int TABLES = 12;
 
   private static final int TABLE = 16;
@@ -48,15 +48,15 @@ final class Typeface {
   }
 
   /**
-   * Without the table that says which letters are drawn as one, such as fi: the library looks it up
-   * for each word so slowly that a pack takes a quarter longer.
+   * Disables the ligature (GSUB) table. The library consults it for every word, which makes
+   * printing a pack take a quarter longer.
    */
   private static byte[] withoutGroups(byte[] font) {
     ByteBuffer its = ByteBuffer.wrap(font);
     for (int table = 0; table < its.getShort(4); table++) {
       int at = TABLES + table * TABLE;
       if (its.getInt(at) == GROUPS) {
-        its.put(at, (byte) '-'); // nobody knows one of this name
+        its.put(at, (byte) '-'); // an unknown tag is ignored
       }
     }
     return font;
@@ -96,8 +96,8 @@ final class Typeface {
   }
 
   /**
-   * Whether each sign of a text comes out right. Scripts that run from right to left do not, nor do
-   * those whose letters it has not.
+   * Returns whether every character renders correctly. Right-to-left scripts and characters without
+   * a glyph do not.
    */
   boolean writes(String text) {
     return text.codePoints().allMatch(this::writes);

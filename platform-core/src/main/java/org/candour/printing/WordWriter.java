@@ -18,17 +18,17 @@ import org.apache.velocity.app.event.EventCartridge;
 import org.apache.velocity.app.event.ReferenceInsertionEventHandler;
 
 /**
- * Writes a paper as a Word document (.docx) that people go on writing in: A4, in British English,
- * with real headings, lists and tables, the marking above and the number of the page below.
+ * Writes a paper as an editable Word document (.docx): A4, British English, with real headings,
+ * lists and tables, the protective marking in the header and the page number in the footer.
  */
 public final class WordWriter {
-  /** What browsers and mail programs know such a file by. */
+  /** The media type of a .docx file. */
   public static final String TYPE =
       "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
   private static final String FOLDER = "word/";
 
-  /** Its parts, as templates; the first has to come first. */
+  /** The templates of the package's parts. The content types part must come first. */
   private static final List<String> PARTS =
       List.of(
           "[Content_Types].xml",
@@ -42,10 +42,10 @@ public final class WordWriter {
           "word/header.xml",
           "word/footer.xml");
 
-  /** Between the margins, in twentieths of a point. */
+  /** The width between the margins, in twentieths of a point. */
   private static final int WIDE = 9638;
 
-  /** Always the same, so that the same paper is the same file. */
+  /** A fixed timestamp, so that the same paper always gives the same bytes. */
   private static final LocalDateTime MADE = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   private final VelocityEngine templates = new VelocityEngine(settings());
@@ -63,20 +63,20 @@ public final class WordWriter {
   }
 
   /**
-   * A paragraph, or a table, as the template reads it.
+   * A paragraph or table in the template model.
    *
-   * @param style the id of the style; of a table its name
-   * @param lines of a paragraph
-   * @param rows of a table, cell by cell, the heads first; none: it is a paragraph
+   * @param style the style id, or the name of a table
+   * @param lines the lines of a paragraph
+   * @param rows the cells of a table, header row first; empty for a paragraph
    */
   public record Piece(String style, List<String> lines, List<List<List<String>>> rows) {
-    /** How wide each column is. */
+    /** Returns the width of each column. */
     public int width() {
       return WIDE / rows.get(0).size();
     }
   }
 
-  /** Writes all of it; the stream stays open. */
+  /** Writes the document and leaves the stream open. */
   public void write(WrittenPaper paper, OutputStream out) throws IOException {
     VelocityContext context = new VelocityContext();
     context.put("paper", paper);

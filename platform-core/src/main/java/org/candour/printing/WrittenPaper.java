@@ -3,10 +3,10 @@ package org.candour.printing;
 import java.util.List;
 
 /**
- * One paper that the service writes itself, such as minutes or a letter.
+ * A paper that the service generates, such as minutes or a letter.
  *
- * @param title its heading; a file is called by it too
- * @param marking the protective marking, on every page
+ * @param title its heading, also used as the file name
+ * @param marking the protective marking, shown on every page
  */
 public record WrittenPaper(String title, String marking, List<Passage> says) {
   public WrittenPaper {

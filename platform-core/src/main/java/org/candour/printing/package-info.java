@@ -1,7 +1,7 @@
 /**
- * Makes one PDF of many papers: those that the service writes itself as tagged text, and files as
- * they were attached. Writes a paper of its own as a Word document too. Knows nothing of cases. May
- * import java and the libraries for PDF and templates only.
+ * Document generation. Combines the service's own papers, as tagged text, and attached files into
+ * one PDF, and writes single papers as Word documents. Knows nothing about cases. Depends only on
+ * the JDK and the PDF and template libraries.
  */
 @NullMarked
 package org.candour.printing;

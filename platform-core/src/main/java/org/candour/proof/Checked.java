@@ -3,12 +3,12 @@ package org.candour.proof;
 import java.util.List;
 
 /**
- * What a check came to.
+ * The result of an integrity check.
  *
  * @param of what was checked
- * @param found what was checked and held, in sentences
- * @param faults what does not hold, the first one first
- * @param notes what whoever reads this should know besides
+ * @param found the checks that passed, as sentences
+ * @param faults the violations, earliest first
+ * @param notes further information for the reader
  */
 public record Checked(String of, List<String> found, List<Fault> faults, List<String> notes) {
   public Checked {
@@ -17,12 +17,12 @@ public record Checked(String of, List<String> found, List<Fault> faults, List<St
     notes = List.copyOf(notes);
   }
 
-  /** Whether everything is as it was written. */
+  /** Returns whether no violation was found. */
   public boolean holds() {
     return faults.isEmpty();
   }
 
-  /** All of it, in lines for a person. */
+  /** Formats the report as lines of text. */
   public List<String> lines() {
     List<String> lines = new java.util.ArrayList<>();
     lines.add(of + (holds() ? ": as it was written." : ": NOT AS IT WAS WRITTEN."));

@@ -16,12 +16,12 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The files of an export, by name: one zip that can be checked with nothing else at hand. {@code
- * manifest.txt} lists every file with its SHA-256 as {@code sha256sum} does, and {@code
- * manifest.signature} is the signature of the service over it.
+ * The files of an export, by name: a zip that can be verified on its own. {@code manifest.txt}
+ * lists each file's SHA-256 in {@code sha256sum} format, and {@code manifest.signature} is the
+ * service's signature over it.
  */
 public final class Export {
-  /** The number of this layout. A later one gets a later number. */
+  /** The version of the export format. */
   public static final int FORMAT = 1;
 
   static final String ABOUT = "export.json";
@@ -36,7 +36,7 @@ public final class Export {
   static final String SIGNATURE = "manifest.signature";
   private static final String SIGNED = "candour-export 1\n";
 
-  /** More than any export holds: a zip that unpacks to more is no export. */
+  /** The maximum unpacked size, above that of any real export, as a guard against zip bombs. */
   private static final long LARGEST = 1L << 30;
 
   private final Map<String, Octets> files;
@@ -45,23 +45,22 @@ public final class Export {
     this.files = files;
   }
 
-  /** A file, if it is there. */
   Optional<Octets> file(String name) {
     return Optional.ofNullable(files.get(name));
   }
 
-  /** A file without which nothing can be checked. */
+  /** Returns a required file, or throws if it is missing. */
   Octets needed(String name) {
     return file(name)
         .orElseThrow(() -> new IllegalArgumentException("the file " + name + " is missing"));
   }
 
-  /** Every file, in order of name. */
+  /** Returns all files by name. */
   Map<String, Octets> files() {
     return Map.copyOf(files);
   }
 
-  /** The zip of these files, with the manifest over them, signed. */
+  /** Zips these files with a signed manifest. */
   public static byte[] zip(Map<String, Octets> content, SigningKey key) {
     Map<String, Octets> all = new LinkedHashMap<>(new TreeMap<>(content));
     String manifest =
@@ -77,13 +76,13 @@ public final class Export {
     return zip(all);
   }
 
-  /** The zip of files as they are: for tests that bend one. */
+  /** Zips the files unchanged. Tests use it to tamper with one. */
   static byte[] zip(Map<String, Octets> files) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       for (Map.Entry<String, Octets> file : files.entrySet()) {
         ZipEntry entry = new ZipEntry(file.getKey());
-        entry.setTime(0); // the same content is the same file
+        entry.setTime(0); // the same content gives the same bytes
         zip.putNextEntry(entry);
         zip.write(file.getValue().raw());
         zip.closeEntry();
@@ -95,9 +94,9 @@ public final class Export {
   }
 
   /**
-   * The export in a zip.
+   * Reads an export from a zip.
    *
-   * @throws IllegalArgumentException when it is no zip, holds a name twice, or is too large
+   * @throws IllegalArgumentException if it is not a zip, has duplicate names or is too large
    */
   static Export read(byte[] zip) {
     Map<String, Octets> files = new TreeMap<>();
@@ -123,12 +122,12 @@ public final class Export {
     return new Export(files);
   }
 
-  /** The bytes that the manifest's signature is over. */
+  /** Returns the bytes covered by the manifest's signature. */
   static Octets signed(Octets manifest) {
     return Octets.of((SIGNED + manifest.utf8()).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** One line of {@link #JOURNAL}. */
+  /** Formats one line of {@link #JOURNAL}. */
   public static String line(Row row, Optional<List<Octets>> path) {
     StringBuilder line =
         new StringBuilder("{\"subject\":\"")
@@ -147,7 +146,7 @@ public final class Export {
     return line.append("}\n").toString();
   }
 
-  /** One line of {@link #VALUES}. */
+  /** Formats one line of {@link #VALUES}. */
   public static String line(ValueRow value) {
     StringBuilder line =
         new StringBuilder("{\"subject\":\"")
@@ -168,7 +167,7 @@ public final class Export {
     return line.append("}\n").toString();
   }
 
-  /** One line of {@link #LEAVES}. */
+  /** Formats one line of {@link #LEAVES}. */
   public static String line(Leaf leaf, int index, List<Octets> path) {
     return "{\"leaf\":\""
         + leaf.line()

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether an exported case, or the proof of one decision, is as it was written and signed. It asks
- * nobody: all it needs is the file and, to know whose signature it is, what the reader has from the
- * service by another way.
+ * Verifies that an exported case, or the proof of one decision, is intact and signed. It works
+ * offline: it needs only the file and, to establish whose signature it is, keys or heads obtained
+ * from the service separately.
  */
 public final class ExportCheck {
   private final Export export;
@@ -29,7 +29,6 @@ public final class ExportCheck {
     this.outside = outside;
   }
 
-  /** Checks the zip. */
   public static Checked of(byte[] zip, Outside outside) {
     try {
       return new ExportCheck(Export.read(zip), outside).run();
@@ -160,7 +159,7 @@ public final class ExportCheck {
     }
   }
 
-  /** Whether a key is one that the reader has from elsewhere. */
+  /** Reports a violation if the reader supplied trusted keys and this is not one of them. */
   private void trusted(String key, String what) {
     boolean stranger =
         outside
@@ -291,7 +290,7 @@ public final class ExportCheck {
     return true;
   }
 
-  /** Whether a published text is in the file. */
+  /** Returns whether the export contains this published text. */
   boolean has(String folder, String version) {
     return export.file(folder + version).isPresent();
   }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Puts an export together, file by file.
+ * Builds an export, file by file.
  *
- * @param partnership as it is hashed
- * @param subject the case
- * @param decision the place of the decision it proves; empty for a whole case
+ * @param partnership the partnership id, as hashed
+ * @param subject the case id
+ * @param decision the sequence number of the decision it proves; empty for a whole case
  */
 public record ExportFiles(
     String partnership,
@@ -23,19 +23,19 @@ public record ExportFiles(
     Instant made,
     Map<String, Octets> files) {
 
-  /** An export with no files yet. */
+  /** Starts an empty export. */
   public static ExportFiles begun(
       String partnership, String subject, String reference, Optional<Long> decision, Instant made) {
     return new ExportFiles(partnership, subject, reference, decision, made, new LinkedHashMap<>());
   }
 
-  /** A leaf with where it stands in the tree. */
+  /** A leaf with its index and Merkle inclusion path. */
   public record Placed(Leaf leaf, int index, List<Octets> path) {}
 
-  /** An entry, with its path in its journal's tree where the journal is not whole. */
+  /** An entry, with its inclusion path if its journal is only partly exported. */
   public record Shown(Row row, Optional<List<Octets>> path) {}
 
-  /** What was signed: the head, the leaves with their paths, and every known key. */
+  /** Adds the signed tree head, the leaves with their paths, and all known keys. */
   public ExportFiles signed(SignedHead head, List<Placed> leaves, List<PublicKeyOf> keys) {
     put(Export.HEAD, head.block());
     put(
@@ -47,7 +47,7 @@ public record ExportFiles(
     return this;
   }
 
-  /** The entries and the values beside them. */
+  /** Adds the entries and their personal values. */
   public ExportFiles journals(List<Shown> entries, List<ValueRow> values) {
     put(
         Export.JOURNAL,
@@ -56,20 +56,20 @@ public record ExportFiles(
     return this;
   }
 
-  /** A published framework or calendar. */
+  /** Adds a published framework or calendar. */
   public ExportFiles text(Leaf.Kind kind, int version, Octets text) {
     String folder = kind == Leaf.Kind.FRAMEWORK ? Export.FRAMEWORKS : Export.CALENDARS;
     files.put(folder + version, text);
     return this;
   }
 
-  /** A file for people to read. */
+  /** Adds a text file. */
   public ExportFiles put(String name, String text) {
     files.put(name, Octets.of(text.getBytes(StandardCharsets.UTF_8)));
     return this;
   }
 
-  /** The zip, signed. */
+  /** Builds the signed zip. */
   public byte[] zip(SigningKey key) {
     put(
         Export.ABOUT,

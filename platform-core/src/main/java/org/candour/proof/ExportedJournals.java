@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The journals in an export: that of the case, whole; and of each body those entries that a
- * decision of the case rests on, each with its path in the body's journal.
+ * Verifies the journals in an export: the case's whole journal, and the entries of each body's
+ * journal that its decisions are based on, each by its inclusion path.
  */
 record ExportedJournals(ExportCheck export, SignedHead signed) {
 
@@ -37,7 +37,10 @@ record ExportedJournals(ExportCheck export, SignedHead signed) {
     decision(journal, lines);
   }
 
-  /** The journal of the case: every place is there, whether or not its bytes are. */
+  /**
+   * Verifies the case's journal. Every sequence number must be present, even if its content is
+   * withheld.
+   */
   private void whole(Journal journal, List<ExportedRows.Line> lines) {
     Optional<Leaf> leaf = export.leaf("journal " + journal.id());
     if (leaf.isEmpty()) {
@@ -98,7 +101,7 @@ record ExportedJournals(ExportCheck export, SignedHead signed) {
         .toList();
   }
 
-  /** Some entries of a body's journal, each proven by itself. */
+  /** Verifies individual entries of a body's journal by their inclusion paths. */
   private void parts(Journal journal, List<ExportedRows.Line> lines) {
     Optional<Leaf> leaf = export.leaf("journal " + journal.id());
     int before = faults();
@@ -141,7 +144,10 @@ record ExportedJournals(ExportCheck export, SignedHead signed) {
     return export.faultCount();
   }
 
-  /** The framework and calendar that each entry was judged by are in the file. */
+  /**
+   * Checks that the export includes the framework and calendar that each entry was validated
+   * against.
+   */
   private void versions(List<ExportedRows.Line> lines) {
     Set<String> missing = new HashSet<>();
     for (ExportedRows.Line line : lines) {
@@ -175,11 +181,11 @@ record ExportedJournals(ExportCheck export, SignedHead signed) {
     try {
       return Optional.of(Said.of(content));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // said where the chain was checked
+      return Optional.empty(); // already reported by the chain check
     }
   }
 
-  /** The copy of a meeting in an entry is of what stands in the body's journal. */
+  /** Checks an entry's snapshot of a meeting against the body's journal. */
   private void sitting(Journal journal, Row row) {
     Optional<Json.Node> copy = row.content().flatMap(ExportedJournals::read).flatMap(Said::sitting);
     if (copy.isEmpty()) {
@@ -255,7 +261,7 @@ record ExportedJournals(ExportCheck export, SignedHead signed) {
     return came;
   }
 
-  /** A proof of one decision has that decision in it. */
+  /** Checks that the proof of a decision contains that decision. */
   private void decision(Journal journal, List<ExportedRows.Line> lines) {
     String place = export.about().word("decision");
     if (place.isEmpty()) {

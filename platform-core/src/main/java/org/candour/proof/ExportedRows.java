@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rows that stand in an exported file.
+ * The rows parsed from an export.
  *
- * @param journals the entries of each journal, by its subject
- * @param keys the public keys, by their id
+ * @param journals each journal's entries, by subject
+ * @param keys the public keys, by id
  */
 record ExportedRows(
     Map<String, List<Line>> journals, List<ValueRow> values, Map<String, PublicKeyOf> keys) {
 
   /**
-   * An entry.
+   * An exported entry.
    *
-   * @param path what leads from it to the root of its journal, where the file proves that
+   * @param path its Merkle inclusion path to its journal's root, if the export has one
    */
   record Line(Row row, Optional<List<Octets>> path) {}
 
@@ -59,7 +59,7 @@ record ExportedRows(
         row, line.fields().containsKey("path") ? Optional.of(path(line)) : Optional.empty());
   }
 
-  /** The hashes beside the way from a leaf to its root. */
+  /** Parses a Merkle inclusion path: the sibling hashes from a leaf to the root. */
   static List<Octets> path(Json.Node line) {
     return line.field("path").items().stream()
         .map(hash -> Octets.hex(hash.words().orElse("")))

@@ -1,57 +1,57 @@
 package org.candour.proof;
 
 /**
- * One thing that is not as it was written.
+ * An integrity violation found during verification.
  *
- * @param where the case, body, text or head, in words
- * @param place the entry; 0 where it is of none
- * @param says what is wrong, in a sentence
+ * @param where a description of the case, body, text or head
+ * @param place the entry's sequence number; 0 if it concerns no entry
+ * @param says the problem, as a sentence
  */
 public record Fault(Kind kind, String where, long place, String says) {
 
-  /** What sort of fault. */
+  /** The kind of violation. */
   public enum Kind {
-    /** The bytes of an entry are not those that were written. */
+    /** An entry's bytes have changed. */
     CHANGED,
-    /** A column beside the bytes says something else than the bytes. */
+    /** A column disagrees with the entry's bytes. */
     COLUMN,
-    /** There is no entry at a place. */
+    /** A sequence number has no entry. */
     MISSING,
-    /** An entry stands at another place than it was written at. */
+    /** An entry has a different sequence number from the one it was written with. */
     MOVED,
-    /** An entry does not follow the one before it. */
+    /** An entry does not link to the previous one. */
     UNLINKED,
-    /** Entries that a signed head holds are missing at the end. */
+    /** Entries covered by a signed tree head are missing from the end. */
     CUT,
-    /** The chain holds, but it is another one than was signed. */
+    /** The chain is consistent but differs from the one that was signed. */
     REWRITTEN,
-    /** A personal value is gone, and nothing says that it was erased. */
+    /** A personal value is missing without being marked as erased. */
     VALUE_MISSING,
-    /** A personal value is not the one that was committed to. */
+    /** A personal value does not match its salted hash. */
     VALUE_CHANGED,
-    /** A value that no entry commits to. */
+    /** A personal value belongs to no entry. */
     VALUE_STRANGE,
-    /** A value was erased, and no entry says by whom and why. */
+    /** A value was erased, but no entry records who erased it and why. */
     ERASED_UNRECORDED,
-    /** A value that an entry says was erased is there. */
+    /** A value recorded as erased is still present. */
     NOT_ERASED,
-    /** A published framework or calendar is missing or not as it was published. */
+    /** A published framework or calendar is missing or has changed. */
     TEXT,
-    /** A signed head is missing, changed or does not follow from the record. */
+    /** A signed tree head is missing, changed or inconsistent with the audit trail. */
     HEAD,
-    /** A head is not signed by a key that is known. */
+    /** A head is not signed by a known key. */
     SIGNATURE,
-    /** The copy of the heads outside the database says something else. */
+    /** The external copy of the heads disagrees with the database. */
     OUTSIDE,
-    /** The list of cases or its numbers do not fit the journals. */
+    /** The case list or its reference numbers do not match the journals. */
     COUNT,
-    /** The list that authority is read from does not follow from the journal. */
+    /** The appointments projection, which determines permissions, does not match the journal. */
     APPOINTED,
-    /** A file that was attached, or is part of an export, is missing, changed or cannot be read. */
+    /** An attachment or a file in an export is missing, changed or unreadable. */
     FILE
   }
 
-  /** Where and what, as one line. */
+  /** Formats the location and problem as one line. */
   public String line() {
     return where + ": " + says;
   }

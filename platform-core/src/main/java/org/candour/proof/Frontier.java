@@ -5,14 +5,14 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The root of a tree whose leaves are only ever added at the end: it keeps one hash for each whole
- * subtree, so that a million leaves need twenty hashes.
+ * Calculates the root of an append-only Merkle tree incrementally. It stores one hash per complete
+ * subtree, so a million leaves need about twenty hashes.
  */
 public final class Frontier {
   private final Deque<Octets> whole = new ArrayDeque<>();
   private long size;
 
-  /** Adds the hash of a leaf at the end. */
+  /** Appends a leaf hash. */
   public void add(Octets leaf) {
     Octets hash = leaf;
     for (long n = size; (n & 1) == 1; n >>= 1) {
@@ -22,12 +22,11 @@ public final class Frontier {
     size++;
   }
 
-  /** How many leaves there are. */
   public long size() {
     return size;
   }
 
-  /** The root over the leaves so far. */
+  /** Returns the root over the leaves added so far. */
   public Octets root() {
     if (size == 0) {
       return Sha256.of();

@@ -7,16 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The head of a partnership's whole record at one moment, as it is signed: the root of the tree
- * over all its leaves, and the hash of the head before it. What is signed is {@link #text} in
- * UTF-8.
+ * A tree head (as in RFC 6962) over a partnership's whole audit trail: the Merkle root of all its
+ * leaves and the hash of the previous head. The signature covers {@link #text} in UTF-8.
  *
- * @param counter 1 for the first head, without a gap
- * @param made when, UTC to the microsecond
- * @param leaves how many leaves the tree has
- * @param entries how many entries all journals have together
- * @param previous SHA-256 of the text of the head before it; zeros for the first
- * @param key the id of the key that signs it
+ * @param counter starts at 1 and has no gaps
+ * @param made the creation time, in UTC to the microsecond
+ * @param leaves the number of leaves
+ * @param entries the total number of entries in all journals
+ * @param previous the SHA-256 of the previous head's text; zeros for the first
+ * @param key the id of the signing key
  */
 public record Head(
     String partnership,
@@ -32,12 +31,12 @@ public record Head(
   private static final String BEGINS = "candour-head 1";
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
-  /** What the first head of a partnership follows. */
+  /** Returns the predecessor hash of a partnership's first head. */
   public static Octets start() {
     return Sha256.START;
   }
 
-  /** The text that is hashed and signed: nine lines, each with an end of line. */
+  /** Returns the text that is hashed and signed: nine newline-terminated lines. */
   public String text() {
     List<String> values =
         List.of(
@@ -56,15 +55,15 @@ public record Head(
     return text.toString();
   }
 
-  /** SHA-256 of the text: what the next head names as its predecessor. */
+  /** Returns the SHA-256 of the text, which the next head refers to. */
   public Octets hash() {
     return Sha256.of(Octets.utf8(text()).raw());
   }
 
   /**
-   * The head of a text.
+   * Parses a head.
    *
-   * @throws IllegalArgumentException when it is not written exactly as {@link #text} writes it
+   * @throws IllegalArgumentException unless the text is exactly in the format of {@link #text}
    */
   public static Head parse(String text) {
     String[] lines = text.split("\n", -1);

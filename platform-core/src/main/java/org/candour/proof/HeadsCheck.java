@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the signed heads of a partnership from the first to the last: each follows the one before,
- * is signed by a known key, and is the root over the leaves there were; and each is the one that
- * was written outside the database.
+ * Verifies a partnership's signed tree heads in order. Each must link to the previous one, be
+ * signed by a known key, match the root of the leaves at that time and match the external copy.
  */
 final class HeadsCheck {
   private static final int AT_ONCE = 500;
@@ -30,8 +29,8 @@ final class HeadsCheck {
   }
 
   /**
-   * Says what is wrong with the first head that does not hold; what follows rests on it. Where the
-   * copy outside says something else is kept until the journals were read.
+   * Returns the violation of the first invalid head, since later heads depend on it. A mismatch
+   * with the external copy is held back until the journals have been read.
    */
   List<Fault> run() {
     holdings.keys().stream().filter(PublicKeyOf::wellNamed).forEach(k -> keys.put(k.id(), k));
@@ -94,7 +93,7 @@ final class HeadsCheck {
     }
   }
 
-  /** What stands outside and not here was taken out of the database. */
+  /** Detects heads that exist externally but were removed from the database. */
   private void more() {
     long outThere = outside.last();
     if (outThere > counter) {
@@ -112,19 +111,19 @@ final class HeadsCheck {
   }
 
   /**
-   * Whether somebody outside the database knows the key of the newest head. Who can write to the
-   * database alone can put a key of their own into it.
+   * Returns whether the newest head's key is known outside the database. An attacker with write
+   * access to the database could add their own key there.
    */
   boolean isVouchedFor() {
     return newest.map(it -> outside.knowsKey(it.head().key())).orElse(false);
   }
 
-  /** The heads outside that are not in the database, in the order in which they were lost. */
+  /** Returns the external heads that are missing from the database, in the order they were lost. */
   List<Outside.Lost> lost() {
     return differs.map(first -> outside.lostAfter(first.place() - 1)).orElseGet(outside::lost);
   }
 
-  /** Where the copy outside says something else than the database. */
+  /** Returns the violation for a mismatch between the external copy and the database. */
   Fault differing(Outside.Lost heads) {
     return differs.orElseGet(
         () ->

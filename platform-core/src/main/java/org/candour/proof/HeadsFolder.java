@@ -16,59 +16,61 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The folder outside the database in which the signed heads are kept: for each partnership a file
- * of its heads, one after another, and a file of the public keys that sign them. Nothing is ever
- * written but at the end, and what is written is on the disk before the call returns.
+ * The directory that stores signed tree heads outside the database. Each partnership has a file of
+ * heads and a file of their public keys. Files are append-only, and writes are synced to disk
+ * before returning.
  */
 public final class HeadsFolder {
   private static final String END = "\n\n";
   private static final String RESTORED = "restored ";
 
-  /** More than two heads take. */
+  /** The number of bytes read from the end of a file; enough for two heads. */
   private static final int TAIL = 4096;
 
   private final Path folder;
 
-  /** This folder, which is made when it is first written to. */
+  /** Uses this directory, which is created on the first write. */
   public HeadsFolder(Path folder) {
     this.folder = folder;
   }
 
-  /** Where the heads of a partnership are. */
+  /** Returns the path of a partnership's heads file. */
   public Path heads(String partnership) {
     return folder.resolve(partnership + ".heads");
   }
 
-  /** Which personal values of a partnership were erased: a line each, subject and value. */
+  /**
+   * Returns a partnership's erased personal values, each as a line with the subject and value id.
+   */
   public Set<String> erased(String partnership) throws IOException {
     Path file = folder.resolve(partnership + ".erased");
     return Files.exists(file) ? Set.copyOf(Files.readAllLines(file)) : Set.of();
   }
 
-  /** Whether it is known here which were erased. */
+  /** Returns whether the partnership has a list of erased values here. */
   public boolean knowsErased(String partnership) {
     return Files.exists(folder.resolve(partnership + ".erased"));
   }
 
-  /** Adds some of them. */
+  /** Appends to the list of erased values. */
   public void erased(String partnership, Collection<String> some) throws IOException {
     append(folder.resolve(partnership + ".erased"), some);
   }
 
   /**
-   * Notes that the database was restored. By this the service knows at its next start that it was,
-   * and that nobody cut it back who can write to it alone.
+   * Records a database restore. At its next start, this lets the service tell a real restore from a
+   * rollback by an attacker with access only to the database.
    */
   public void restored(String id) throws IOException {
     append(restored(), List.of(RESTORED + id));
   }
 
-  /** Notes that the service knows, so that this counts no more. */
+  /** Records that the service has started after the restore, which clears the marker. */
   public void started(String id) throws IOException {
     append(restored(), List.of("started " + id));
   }
 
-  /** The restore after which the service was not started yet. */
+  /** Returns the id of a restore after which the service has not yet started. */
   public Optional<String> justRestored() throws IOException {
     List<String> lines = Files.exists(restored()) ? Files.readAllLines(restored()) : List.of();
     return lines.stream()
@@ -89,7 +91,7 @@ public final class HeadsFolder {
                 Set.of(
                     StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         FileLock lock = channel.lock()) {
-      // a line that was being written when the power went is ended first
+      // first terminate a line left incomplete by a power failure
       StringBuilder text = new StringBuilder(tail(channel).matches("(?s).*[^\n]") ? "\n" : "");
       lines.forEach(line -> text.append(line).append('\n'));
       write(channel, channel.size(), text.toString());
@@ -97,19 +99,19 @@ public final class HeadsFolder {
     }
   }
 
-  /** Where the keys of a partnership are. */
+  /** Returns the path of a partnership's keys file. */
   public Path keys(String partnership) {
     return folder.resolve(partnership + ".keys");
   }
 
-  /** All that the folder knows of a partnership; nothing where it has no file. */
+  /** Reads the partnership's external heads and keys; empty if it has no file. */
   public Outside outside(String partnership) throws IOException {
     Path heads = heads(partnership);
     if (!Files.exists(heads)) {
       return Outside.none();
     }
     String text = Files.readString(heads, StandardCharsets.UTF_8);
-    // a head that was being written when the power went is in the database, and is written again
+    // a head left incomplete by a power failure is in the database and will be rewritten
     List<SignedHead> whole = SignedHead.parse(text.substring(0, wholeUpTo(text)));
     return Outside.of(whole, known(partnership)).restored(justRestored().isPresent());
   }
@@ -126,7 +128,7 @@ public final class HeadsFolder {
         : Optional.empty();
   }
 
-  /** The newest head that is there. */
+  /** Returns the newest complete head. */
   public Optional<SignedHead> newest(String partnership) throws IOException {
     Path file = heads(partnership);
     if (!Files.exists(file)) {
@@ -152,20 +154,20 @@ public final class HeadsFolder {
     long from = Math.max(0, channel.size() - TAIL);
     ByteBuffer bytes = ByteBuffer.allocate((int) (channel.size() - from));
     while (bytes.hasRemaining() && channel.read(bytes, from + bytes.position()) >= 0) {
-      // read on
+      // keep reading until the buffer is full
     }
     return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
   }
 
-  /** Where the next heads come from: those after a counter, in order, some at a time. */
+  /** Supplies the heads after a counter, in order and in batches. */
   @FunctionalInterface
   public interface After {
-    /** The next ones, none at the end. */
+    /** Returns the next batch, which is empty at the end. */
     List<SignedHead> heads(long counter);
 
     /**
-     * The counter from which to go on where the newest head that is there is not among them: the
-     * last one that was kept when the database was restored from a backup.
+     * Returns the counter to continue from if the newest external head is not in the database: the
+     * last head that survived a restore.
      */
     default OptionalLong kept() {
       return OptionalLong.empty();
@@ -173,12 +175,11 @@ public final class HeadsFolder {
   }
 
   /**
-   * Writes the heads that are not there yet, and the key that signs now. Other keys of the database
-   * are taken over only with the first head: later, whoever can write to the database could have
-   * put one in there.
+   * Appends the missing heads and the current signing key. Other keys are copied from the database
+   * only with the first head, because an attacker with write access could add one later.
    *
-   * @throws IllegalStateException when the newest head that is there is not among them: the
-   *     database is another one than the folder was written from
+   * @throws IllegalStateException if the newest external head is not in the database, meaning that
+   *     the directory was written from another database
    */
   public synchronized void bringUp(
       String partnership, PublicKeyOf own, List<PublicKeyOf> all, After after) throws IOException {
@@ -250,7 +251,7 @@ public final class HeadsFolder {
       to += channel.write(bytes, to);
     }
     if (channel.size() > to) {
-      channel.truncate(to); // what was torn off was longer than what is written instead
+      channel.truncate(to); // the incomplete tail was longer than its replacement
     }
     channel.force(true);
   }

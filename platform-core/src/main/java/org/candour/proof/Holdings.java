@@ -6,53 +6,53 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that is kept of one partnership's record, as it stands at one moment. Read in parts, so that
- * a million entries need no more memory than a thousand.
+ * A consistent snapshot of one partnership's audit trail. It is read in parts, so memory use does
+ * not grow with the number of entries.
  */
 public interface Holdings {
-  /** The partnership, as it is hashed. */
+  /** Returns the partnership id, as hashed. */
   String partnership();
 
-  /** The public keys that its heads were ever signed with. */
+  /** Returns every public key that has signed its heads. */
   List<PublicKeyOf> keys();
 
-  /** The next heads after a counter, in order, at most so many. */
+  /** Returns the heads after a counter, in order, up to a limit. */
   List<SignedHead> heads(long after, int most);
 
-  /** The leaves that heads of these counters, both included, hold anew; by counter. */
+  /** Returns the leaves added by the heads in this inclusive counter range, ordered by counter. */
   List<StampedLeaf> leaves(long from, long to);
 
-  /** A published text with the hash that stands beside it. */
+  /** A published text with its stored hash. */
   record Text(Leaf leaf, Octets content) {}
 
-  /** The published frameworks and calendars. */
+  /** Returns the published frameworks and calendars. */
   List<Text> texts();
 
-  /** One journal, or a part of it that follows what was read of it before. */
+  /** A whole journal, or its next slice. */
   record Part(Journal journal, List<StampedLeaf> leaves, List<Row> rows, List<ValueRow> values) {}
 
-  /** The next parts, journals in order of id and entries in order of place; none at the end. */
+  /** Returns the next parts, ordered by journal id and sequence number; empty at the end. */
   List<Part> next();
 
-  /** One journal whole. */
+  /** Returns all entries of one journal. */
   List<Row> whole(String subject);
 
-  /** The numbers of references that were given, by year: the last one given. */
+  /** Returns the last case reference number issued in each year. */
   Map<Integer, Long> lastNumbers();
 
-  /** The references that its cases are listed under. */
+  /** Returns the references in the case list. */
   Set<String> references();
 
   /**
-   * The appointments that authority is read from, beside those that the journal says; each by its
-   * id, in words.
+   * Returns the appointments from the projection, which determines permissions, and from the
+   * journal, as text by id.
    */
   Appointed appointed();
 
   /**
-   * Who holds what, from two sides.
+   * The appointments according to the projection and to the journal.
    *
-   * @param journal empty where no journal of the partnership has been kept yet
+   * @param journal empty if the partnership has no journal yet
    */
   record Appointed(Map<String, String> listed, Optional<Map<String, String>> journal) {}
 }

@@ -3,27 +3,27 @@ package org.candour.proof;
 import java.util.Optional;
 
 /**
- * One journal of a partnership.
+ * Identifies one journal of a partnership.
  *
- * @param id its subject
- * @param kind what the subject is: a case, a body, the partnership itself
- * @param reference of a case, as people quote it
- * @param body of a body, its id in the framework
+ * @param id its subject id
+ * @param kind the kind of subject: a case, a body or the partnership itself
+ * @param reference the case reference, for a case
+ * @param body the body's id in the framework, for a body
  */
 public record Journal(String id, String kind, Optional<String> reference, Optional<String> body) {
   static final String CASE = "case";
 
-  /** Of the journal that a partnership has of itself. */
+  /** The kind of the partnership's own journal. */
   static final String PARTNERSHIP = "partnership";
 
-  /** Of a partnership's chain of refusals. */
+  /** The kind of a partnership's chain of refusals. */
   static final String REFUSALS = "refusals";
 
   boolean ofCase() {
     return kind.equals(CASE);
   }
 
-  /** As it is spoken of. */
+  /** Returns the journal's name for reports. */
   String named() {
     return reference
         .map(r -> "Case " + r)
@@ -39,7 +39,7 @@ public record Journal(String id, String kind, Optional<String> reference, Option
     };
   }
 
-  /** One of its entries, as it is spoken of. */
+  /** Returns an entry's name for reports. */
   String entry(long place) {
     return named() + ", entry " + place;
   }

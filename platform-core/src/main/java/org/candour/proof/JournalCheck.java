@@ -11,10 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one journal from its first entry to its last and says what is not as it was written: entry
- * by entry against the one before, the values against their commitments, and the whole against what
- * was signed. After the first entry that does not hold it looks no further in this journal, since
- * all that follows rests on it.
+ * Verifies one journal in order: each entry against the previous one, personal values against their
+ * salted hashes, and the chain against the signed leaves. It stops at the first invalid entry,
+ * since all later ones depend on it.
  */
 final class JournalCheck {
   private final String partnership;
@@ -34,7 +33,9 @@ final class JournalCheck {
   private long erased;
 
   /**
-   * @param leaves what was signed of it, by place; none where no head holds it yet
+   * Creates a verifier for one journal.
+   *
+   * @param leaves its signed leaves, by sequence number; empty if no head covers it yet
    */
   JournalCheck(String partnership, Journal journal, List<StampedLeaf> leaves) {
     this.partnership = partnership;
@@ -42,7 +43,7 @@ final class JournalCheck {
     this.leaves = leaves;
   }
 
-  /** The next entry with the values that stand beside it. */
+  /** Verifies the next entry and its personal values. */
   void entry(Row row, List<ValueRow> values) {
     if (broken) {
       return;
@@ -153,7 +154,7 @@ final class JournalCheck {
     }
   }
 
-  /** Compares with every leaf that holds the journal up to this place. */
+  /** Compares the chain with every signed leaf up to this sequence number. */
   private void signed() {
     while (nextLeaf < leaves.size() && leaves.get(nextLeaf).leaf().place() <= place) {
       StampedLeaf signed = leaves.get(nextLeaf++);
@@ -190,7 +191,7 @@ final class JournalCheck {
     broken = true;
   }
 
-  /** What there is to say once the last entry was read. */
+  /** Runs the final checks after the last entry and returns all violations. */
   List<Fault> end() {
     if (!broken) {
       if (nextLeaf < leaves.size()) {
@@ -244,7 +245,7 @@ final class JournalCheck {
                         "a personal value that was erased stands beside it.")));
   }
 
-  /** What it says of the database having been restored, as far as the service signed it then. */
+  /** Returns the database restores recorded in the journal that the service signed at the time. */
   List<Restored> restored() {
     return restored.entrySet().stream()
         .filter(one -> !broken && one.getValue().signed(one.getKey(), leaves))
@@ -252,32 +253,32 @@ final class JournalCheck {
         .toList();
   }
 
-  /** How many entries were read, up to the first that does not hold. */
+  /** Returns the number of entries read, up to the first invalid one. */
   long entries() {
     return place;
   }
 
-  /** How many entries hold and are in no signed head yet. */
+  /** Returns the number of valid entries not yet covered by a signed tree head. */
   long unsigned() {
     return broken ? 0 : place - signedUpTo;
   }
 
-  /** How many personal values were erased. */
+  /** Returns the number of erased personal values. */
   long erased() {
     return erased;
   }
 
-  /** How many personal values fit their commitments. */
+  /** Returns the number of personal values that match their salted hashes. */
   long values() {
     return there.size();
   }
 
-  /** The hash that the journal ends in. */
+  /** Returns the last hash of the chain. */
   Octets last() {
     return previous;
   }
 
-  /** The root of the tree over its entries. */
+  /** Returns the Merkle root of its entries. */
   Octets root() {
     return tree.root();
   }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A small reader of JSON (RFC 8259), so that what an entry says can be checked without the library
- * that wrote it. Numbers stay as they are written.
+ * A minimal JSON parser (RFC 8259), so that entries can be verified without the library that wrote
+ * them. Numbers are left as text.
  */
 final class Json {
   private static final int DEEPEST = 200;
@@ -25,7 +25,7 @@ final class Json {
     this.passedOver = passedOver;
   }
 
-  /** A value: an object, an array, or what is neither, as its words. */
+  /** A JSON value: an object, an array, or a scalar held as text. */
   record Node(Map<String, Node> fields, List<Node> items, Optional<String> words) {
     private static final Node NOTHING = new Node(Map.of(), List.of(), Optional.empty());
 
@@ -33,17 +33,17 @@ final class Json {
       return new Node(Map.of(), List.of(), Optional.of(words));
     }
 
-    /** The field of this name, or nothing. */
+    /** Returns the named field, or an empty node. */
     Node field(String name) {
       return fields.getOrDefault(name, NOTHING);
     }
 
-    /** The words of the field of this name, empty where it has none or is null. */
+    /** Returns the named field's text, or an empty string if it is missing or null. */
     String word(String name) {
       return field(name).words().orElse("");
     }
 
-    /** This node and every one below it. */
+    /** Visits this node and all its descendants. */
     void each(Consumer<Node> look) {
       look.accept(this);
       fields.values().forEach(node -> node.each(look));
@@ -52,17 +52,17 @@ final class Json {
   }
 
   /**
-   * What a text says.
+   * Parses JSON text.
    *
-   * @throws IllegalArgumentException when it is no JSON
+   * @throws IllegalArgumentException if it is not valid JSON
    */
   static Node parse(String text) {
     return parse(text, "");
   }
 
   /**
-   * The same without the outermost field of this name, which is passed over: its strings and
-   * brackets are followed to its end, and nothing is made of them.
+   * Parses JSON text but skips one top-level field, scanning its strings and brackets without
+   * building nodes.
    */
   static Node parse(String text, String passedOver) {
     Json reader = new Json(text, passedOver);
@@ -121,7 +121,7 @@ final class Json {
       if (depth == 1 && name.equals(passedOver)) {
         pass();
       } else if (fields.put(name, value()) != null) {
-        throw wrong(); // a name that stands twice could be read in two ways
+        throw wrong(); // a duplicate key would be ambiguous
       }
       if (last('}')) {
         return new Node(fields, List.of(), Optional.empty());
@@ -129,7 +129,7 @@ final class Json {
     }
   }
 
-  /** Goes to the end of an object or array. */
+  /** Skips an object or array. */
   private void pass() {
     blank();
     int open = 0;
@@ -229,7 +229,7 @@ final class Json {
     return read;
   }
 
-  /** A number, true, false or null. */
+  /** Parses a number, true, false or null. */
   private Node bare() {
     int from = at;
     while (at < text.length() && ",]} \n\r\t".indexOf(text.charAt(at)) < 0) {

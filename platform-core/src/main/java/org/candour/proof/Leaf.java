@@ -6,14 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a signed head says of one journal or of one published text. Its content in the tree is the
- * line {@link #line}.
+ * A leaf of a partnership's Merkle tree, describing one journal or published text. Its hashed
+ * content is {@link #line}.
  *
  * @param id the subject of a journal, or the version of a text
- * @param place how many entries the journal has; 1 for a text
- * @param hash the hash of the journal's last entry, or SHA-256 of the text
- * @param entries the root of the tree over the hashes of the journal's entries, in order of place;
- *     for a text, its hash again
+ * @param place the journal's entry count; 1 for a text
+ * @param hash the hash of the journal's last entry, or the SHA-256 of the text
+ * @param entries the Merkle root of the journal's entry hashes in sequence; for a text, its hash
+ *     again
  */
 public record Leaf(Kind kind, String id, long place, Octets hash, Octets entries)
     implements Comparable<Leaf> {
@@ -24,42 +24,41 @@ public record Leaf(Kind kind, String id, long place, Octets hash, Octets entries
               + " (calendar|framework|journal) ([0-9A-Za-z-]{1,26}) ([1-9][0-9]{0,17})"
               + " ([0-9a-f]{64}) ([0-9a-f]{64})");
 
-  /** The kinds, in the order of the tree. */
+  /** The kinds of leaf, in tree order. */
   public enum Kind {
     CALENDAR,
     FRAMEWORK,
     JOURNAL;
 
-    /** As it is written. */
+    /** Returns the code used in a leaf's line. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The kind of this word. */
     public static Kind of(String word) {
       return valueOf(word.toUpperCase(Locale.ROOT));
     }
   }
 
-  /** The leaf of a published text. */
+  /** Creates the leaf of a published text. */
   public static Leaf ofText(Kind kind, int version, Octets sha256) {
     return new Leaf(kind, Integer.toString(version), 1, sha256, sha256);
   }
 
-  /** What tells it from other leaves, and the order of leaves: compared character by character. */
+  /** Returns the leaf's unique key. Leaves are ordered by comparing keys character by character. */
   public String key() {
     return kind.word() + " " + id;
   }
 
-  /** The line that stands for it, without an end of line. */
+  /** Returns the canonical line, without a line terminator. */
   public String line() {
     return String.join(" ", BEGINS, key(), Long.toString(place), hash.hex(), entries.hex());
   }
 
   /**
-   * The leaf of a line.
+   * Parses a leaf.
    *
-   * @throws IllegalArgumentException when it is not written as {@link #line} writes it
+   * @throws IllegalArgumentException unless the line is in the format of {@link #line}
    */
   public static Leaf parse(String line) {
     Matcher is = LINE.matcher(line);
@@ -74,7 +73,7 @@ public record Leaf(Kind kind, String id, long place, Octets hash, Octets entries
         Octets.hex(is.group(5)));
   }
 
-  /** Its hash in the tree. */
+  /** Returns the leaf's hash in the tree. */
   public Octets hashed() {
     return Merkle.leaf(Octets.utf8(line()));
   }

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The tree over the leaves of one partnership, in the order of their keys, kept so that its root is
- * cheap after a few leaves changed: years of heads are checked one after another.
+ * The Merkle tree over a partnership's leaves, in key order. The root is updated incrementally,
+ * because verification replays years of heads that each change only a few leaves.
  */
 public final class LeafTree {
   private final List<String> keys = new ArrayList<>();
@@ -18,12 +18,11 @@ public final class LeafTree {
   private int changedFrom = Integer.MAX_VALUE;
   private long entries;
 
-  /** An empty tree. */
   public LeafTree() {
     levels.add(new ArrayList<>());
   }
 
-  /** Puts a leaf in its place, instead of the one with the same key. */
+  /** Inserts a leaf, replacing any with the same key. */
   public void put(Leaf leaf) {
     int at = Collections.binarySearch(keys, leaf.key());
     if (at >= 0) {
@@ -45,32 +44,31 @@ public final class LeafTree {
     return leaf.kind() == Leaf.Kind.JOURNAL ? leaf.place() : 0;
   }
 
-  /** How many leaves there are. */
   public int size() {
     return leaves.size();
   }
 
-  /** How many entries the journals have together. */
+  /** Returns the total number of entries in all journals. */
   public long entries() {
     return entries;
   }
 
-  /** The leaves, in order. */
+  /** Returns the leaves in key order. */
   public List<Leaf> leaves() {
     return Collections.unmodifiableList(leaves);
   }
 
-  /** Where the leaf of this key stands, counted from 0; -1 where there is none. */
+  /** Returns the zero-based index of the leaf with this key, or -1. */
   public int index(String key) {
     return Math.max(-1, Collections.binarySearch(keys, key));
   }
 
-  /** The path of the leaf at an index. */
+  /** Returns the inclusion path of the leaf at this index. */
   public List<Octets> path(int index) {
     return Merkle.path(levels.get(0), index);
   }
 
-  /** The root over all leaves. */
+  /** Returns the root, recalculating only the changed nodes. */
   public Octets root() {
     if (leaves.isEmpty()) {
       return Sha256.of();
@@ -90,7 +88,7 @@ public final class LeafTree {
     return levels.get(level).get(0);
   }
 
-  /** Brings the level above up to date, and answers with what changed in it. */
+  /** Updates the parent level and returns its changed indexes. */
   private SortedSet<Integer> up(int level, SortedSet<Integer> below, int from) {
     List<Octets> under = levels.get(level);
     if (levels.size() == level + 1) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whether the lists that follow from a partnership's record agree with it. */
+/** Verifies that a partnership's case list and appointments agree with its audit trail. */
 final class ListCheck {
   private static final Pattern NUMBERED = Pattern.compile(".*-(\\d{4})-(\\d{4,9})");
 
@@ -27,7 +27,10 @@ final class ListCheck {
     return faults;
   }
 
-  /** What authority is read from follows from the journal, which nobody can change unseen. */
+  /**
+   * Checks the appointments projection, which determines permissions, against the tamper-evident
+   * journal.
+   */
   private void appointed() {
     Holdings.Appointed all = holdings.appointed();
     all.journal().ifPresent(journal -> appointed(new TreeMap<>(all.listed()), journal));
@@ -56,7 +59,7 @@ final class ListCheck {
     faults.add(new Fault(Fault.Kind.APPOINTED, "The list of appointments", 0, says));
   }
 
-  /** Every number that was given belongs to a case that is there. */
+  /** Checks that the issued reference numbers match the existing cases. */
   private void numbers() {
     Map<Integer, Set<Long>> given = new HashMap<>();
     for (String reference : holdings.references()) {

@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The Merkle tree of RFC 6962, section 2.1, over SHA-256: a leaf is hashed after the byte 0, a node
- * over its two children after the byte 1, and a tree is split at the largest power of two that is
- * smaller than the number of its leaves. The path of a leaf lists the hashes beside it from the
- * bottom up.
+ * The Merkle tree of RFC 6962, section 2.1, with SHA-256. A leaf is hashed with prefix byte 0 and a
+ * node with prefix byte 1. A tree is split at the largest power of two below its leaf count. An
+ * inclusion path lists the sibling hashes from the bottom up.
  */
 public final class Merkle {
   private static final byte[] LEAF = {0};
@@ -15,7 +14,7 @@ public final class Merkle {
 
   private Merkle() {}
 
-  /** The hash of a leaf with this content. */
+  /** Returns the hash of a leaf with this content. */
   public static Octets leaf(Octets content) {
     return Sha256.of(LEAF, content.raw());
   }
@@ -25,7 +24,7 @@ public final class Merkle {
   }
 
   /**
-   * The root over the hashes of the leaves, in order. The root of no leaves is SHA-256 of nothing.
+   * Returns the root over these leaf hashes. The root of an empty tree is the SHA-256 of no bytes.
    */
   public static Octets root(List<Octets> leaves) {
     Frontier frontier = new Frontier();
@@ -33,7 +32,7 @@ public final class Merkle {
     return frontier.root();
   }
 
-  /** The path of the leaf at an index, counted from 0. */
+  /** Returns the inclusion path of the leaf at a zero-based index. */
   public static List<Octets> path(List<Octets> leaves, int index) {
     List<Octets> path = new ArrayList<>();
     List<Octets> level = leaves;
@@ -58,8 +57,8 @@ public final class Merkle {
   }
 
   /**
-   * Whether a path leads from a leaf's hash at an index to the root of a tree of so many leaves
-   * (RFC 9162, section 2.1.3.2).
+   * Verifies an inclusion proof for a leaf hash against the root of a tree of this size (RFC 9162,
+   * section 2.1.3.2).
    */
   public static boolean leads(Octets leaf, long index, long size, List<Octets> path, Octets root) {
     if (index < 0 || index >= size) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks for where the entry that does not hold came from: one that was moved, or swapped with
- * another, still fits the place it was written at.
+ * Works out where an invalid entry came from. A moved or swapped entry still matches its hash at
+ * its original sequence number.
  */
 record Moved(String partnership, Journal journal, List<Row> all) {
 
-  /** The same fault in better words, if the entry at its place is one from another place. */
+  /** Returns a more specific violation if the entry came from another position. */
   Optional<Fault> explain(Fault fault) {
     if (fault.kind() == Fault.Kind.REWRITTEN) {
       return unlinked().flatMap(this::explain);
@@ -17,7 +17,7 @@ record Moved(String partnership, Journal journal, List<Row> all) {
     return row(fault.place()).flatMap(row -> moved(row, fault).or(() -> bytes(row, fault)));
   }
 
-  /** Where the chain itself breaks, if it does: that says more than what was signed of it. */
+  /** Finds the first broken link, which is more informative than a mismatch with a signed head. */
   private Optional<Fault> unlinked() {
     Octets previous = Sha256.START;
     for (Row row : all) {
@@ -57,7 +57,7 @@ record Moved(String partnership, Journal journal, List<Row> all) {
     return Optional.empty();
   }
 
-  /** Whether its bytes are those of another entry. */
+  /** Detects an entry whose bytes belong to another entry. */
   private Optional<Fault> bytes(Row row, Fault fault) {
     return all.stream()
         .filter(other -> other.place() != row.place())

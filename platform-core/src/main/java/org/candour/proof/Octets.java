@@ -4,9 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/**
- * Bytes as they are stored, hashed or signed: a value, equal by content, that nobody can change.
- */
+/** An immutable byte sequence with value equality, for data that is stored, hashed or signed. */
 public final class Octets {
   private final byte[] content;
 
@@ -14,51 +12,52 @@ public final class Octets {
     this.content = content;
   }
 
-  /** A copy of these. */
+  /** Copies the array. */
   public static Octets of(byte[] content) {
     return new Octets(content.clone());
   }
 
-  /** The bytes of a text in UTF-8. */
+  /** Encodes text as UTF-8. */
   public static Octets utf8(String text) {
     return new Octets(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * The bytes that these hexadecimal digits write.
+   * Decodes hexadecimal digits.
    *
-   * @throws IllegalArgumentException when they are no such digits
+   * @throws IllegalArgumentException if they are not valid hex
    */
   public static Octets hex(String digits) {
     return new Octets(HexFormat.of().parseHex(digits));
   }
 
-  /** A copy. */
+  /** Returns a copy of the bytes. */
   public byte[] array() {
     return content.clone();
   }
 
-  /** Not a copy: for hashing within this package, where nothing writes to it. */
+  /**
+   * Returns the internal array without copying, for hashing within this package. It must not be
+   * modified.
+   */
   byte[] raw() {
     return content;
   }
 
-  /** As lower-case hexadecimal digits. */
+  /** Encodes the bytes as lower-case hex. */
   public String hex() {
     return HexFormat.of().formatHex(content);
   }
 
-  /** As text in UTF-8. */
+  /** Decodes the bytes as UTF-8. */
   public String utf8() {
     return new String(content, StandardCharsets.UTF_8);
   }
 
-  /** Their SHA-256. */
   public Octets sha256() {
     return Sha256.of(content);
   }
 
-  /** How many there are. */
   public int length() {
     return content.length;
   }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What is kept of a partnership's heads outside its database: the heads themselves and the public
- * keys. Whoever can change the database cannot change these.
+ * The copy of a partnership's signed tree heads and public keys held outside the database, where an
+ * attacker with database access cannot change it.
  */
 public final class Outside {
   private final boolean known;
@@ -33,11 +33,11 @@ public final class Outside {
   }
 
   /**
-   * Heads that were signed and are no more in the database: it was restored from a backup, and the
-   * record went on from an earlier head.
+   * A range of signed heads lost when the database was restored from a backup and continued from an
+   * earlier head.
    *
-   * @param kept the counter of the last head that it still had; 0 for none
-   * @param newest the last of those that it had no more
+   * @param kept the counter of the last head that survived; 0 if none did
+   * @param newest the last head that was lost
    */
   public record Lost(long kept, SignedHead newest) {
     private Lost noLaterThan(long other) {
@@ -45,7 +45,7 @@ public final class Outside {
     }
   }
 
-  /** A head that does not follow the last one follows an earlier one. */
+  /** Adds a head. If it continues from an earlier head, those in between are marked as lost. */
   private void next(SignedHead one) {
     long kept = one.head().counter() - 1;
     if (kept < last) {
@@ -61,34 +61,34 @@ public final class Outside {
     last = one.head().counter();
   }
 
-  /** All that is lost when the record goes on from the head of this counter. */
+  /** Returns all lost ranges, assuming that the audit trail continues from this counter. */
   public List<Lost> lostAfter(long kept) {
     List<Lost> all = new ArrayList<>(lost.stream().map(one -> one.noLaterThan(kept)).toList());
     head(last).filter(newest -> last > kept).ifPresent(n -> all.add(new Lost(kept, n)));
     return all;
   }
 
-  /** What was lost already. */
+  /** Returns the ranges already known to be lost. */
   List<Lost> lost() {
     return List.copyOf(lost);
   }
 
-  /** Whether it was signed before the database was restored, and is in it no more. */
+  /** Returns whether this head was lost in a restore. */
   boolean wasLost(SignedHead signed) {
     return before.contains(signed);
   }
 
-  /** Nothing is known from outside. */
+  /** Returns the instance for when there is no external copy. */
   public static Outside none() {
     return new Outside(false, List.of(), Optional.empty());
   }
 
-  /** These heads, and these keys where there are any. */
+  /** Creates an instance from these heads and, optionally, trusted keys. */
   public static Outside of(List<SignedHead> heads, Optional<List<PublicKeyOf>> keys) {
     return new Outside(true, heads, keys);
   }
 
-  /** The same of a database that was restored, and that no service has worked on since. */
+  /** Sets whether the database was restored and the service has not started since. */
   Outside restored(boolean since) {
     justRestored = since;
     return this;
@@ -98,17 +98,20 @@ public final class Outside {
     return justRestored;
   }
 
-  /** Whether there is anything to compare with. */
+  /** Returns whether there is an external copy to compare with. */
   public boolean known() {
     return known;
   }
 
-  /** The keys that are trusted, where anybody said. */
+  /** Returns the trusted keys, if any were supplied. */
   Optional<List<PublicKeyOf>> keys() {
     return keys;
   }
 
-  /** Whether this key is among those that are trusted, or signed any of the heads. */
+  /**
+   * Returns whether the key is trusted or, if no keys were supplied, whether it signed any of the
+   * heads.
+   */
   boolean knowsKey(String id) {
     return keys.map(all -> all.stream().anyMatch(key -> key.id().equals(id)))
         .orElseGet(
@@ -117,17 +120,19 @@ public final class Outside {
                     .anyMatch(one -> one.head().key().equals(id)));
   }
 
-  /** The counter of the newest head; 0 for none. */
+  /** Returns the newest head's counter, or 0 if there is none. */
   public long last() {
     return last;
   }
 
-  /** The head of this counter. */
   public Optional<SignedHead> head(long counter) {
     return Optional.ofNullable(heads.get(counter));
   }
 
-  /** How this head differs from the one outside; a head that is newer than all of them does not. */
+  /**
+   * Describes how this head differs from the external one. Empty if they match or it is newer than
+   * all external heads.
+   */
   Optional<String> differs(SignedHead signed) {
     long counter = signed.head().counter();
     if (!known || counter > last) {

@@ -14,11 +14,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Whether all of a partnership's record is as it was written: its signed heads, its published
- * texts, every journal with its personal values, and the list of its cases.
+ * Verifies a partnership's whole audit trail: its signed tree heads, published texts, journals with
+ * their personal values, and case list.
  */
 public final class PartnershipCheck {
-  /** How many faults are told; where there are more, something is wrong with the whole. */
+  /** The maximum number of violations reported. More than this indicates a general problem. */
   private static final int MOST = 50;
 
   private final Holdings holdings;
@@ -39,7 +39,7 @@ public final class PartnershipCheck {
     this.outside = outside;
   }
 
-  /** Checks all of it. Where nothing is known from outside, that is said. */
+  /** Runs all checks. The report notes if there was no external copy to compare with. */
   public static Checked of(Holdings holdings, Outside outside) {
     return new PartnershipCheck(holdings, outside).run();
   }
@@ -57,7 +57,8 @@ public final class PartnershipCheck {
   }
 
   /**
-   * Heads outside that are not in the database were lost at a restore, or somebody took them out.
+   * Checks whether a restore explains the external heads missing from the database; otherwise they
+   * were removed.
    */
   private void outside(HeadsCheck heads) {
     for (Outside.Lost lost : heads.lost()) {
@@ -168,7 +169,7 @@ public final class PartnershipCheck {
         says);
   }
 
-  /** Reads the next parts while those at hand are checked. */
+  /** Verifies the journals, prefetching the next parts on another thread. */
   private void journals() {
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
@@ -237,7 +238,7 @@ public final class PartnershipCheck {
     }
   }
 
-  /** Journals that were signed and are not there at all. */
+  /** Reports signed journals that are missing entirely. */
   private void gone(HeadsCheck heads) {
     for (Leaf leaf : heads.tree().leaves()) {
       if (leaf.kind() == Leaf.Kind.JOURNAL && !read.contains(leaf.id())) {

@@ -10,25 +10,25 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A public key that heads are signed with.
+ * An Ed25519 public key that verifies signed tree heads.
  *
- * @param id the first sixteen hexadecimal digits of SHA-256 over {@code encoded}
- * @param encoded the key as X.509 SubjectPublicKeyInfo
+ * @param id the first 16 hex digits of the SHA-256 of {@code encoded}
+ * @param encoded the key as an X.509 SubjectPublicKeyInfo
  */
 public record PublicKeyOf(String id, Octets encoded) {
   private static final int ID = 16;
 
-  /** The key of these bytes, under the id that follows from them. */
+  /** Creates a key and derives its id. */
   public static PublicKeyOf of(Octets encoded) {
     return new PublicKeyOf(Sha256.of(encoded.raw()).hex().substring(0, ID), encoded);
   }
 
-  /** Whether the id is the one that follows from the key. */
+  /** Returns whether the id matches the key. */
   public boolean wellNamed() {
     return of(encoded).id().equals(id);
   }
 
-  /** Whether this key made the signature over these bytes. */
+  /** Verifies a signature over these bytes. */
   public boolean holds(Octets content, Octets signature) {
     try {
       PublicKey key =
@@ -38,24 +38,24 @@ public record PublicKeyOf(String id, Octets encoded) {
       check.update(content.raw());
       return check.verify(signature.array());
     } catch (GeneralSecurityException e) {
-      return false; // a key or signature of another kind is none
+      return false; // a key or signature of another type is simply invalid
     }
   }
 
-  /** Whether this key signed the head. */
+  /** Verifies a head's signature. */
   public boolean signed(SignedHead it) {
     return holds(Octets.utf8(it.head().text()), it.signature());
   }
 
-  /** As a line of a file: id, and the key in Base64. */
+  /** Formats the key as a line with its id and Base64 encoding. */
   public String line() {
     return id + " " + Base64.getEncoder().encodeToString(encoded.raw()) + "\n";
   }
 
   /**
-   * The keys of a file of such lines. A key under an id that is not its own is refused.
+   * Parses a file of keys, one per line.
    *
-   * @throws IllegalArgumentException when a line is none
+   * @throws IllegalArgumentException if a line is malformed or its id does not match its key
    */
   public static List<PublicKeyOf> parse(String file) {
     List<PublicKeyOf> keys = new ArrayList<>();

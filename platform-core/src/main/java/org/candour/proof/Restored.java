@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an entry of a partnership's own journal says of heads that were signed and lost when the
- * database was restored from a backup. It counts only where a head holds it that the service signed
- * after the last one that was kept. So nobody without the signing key can make heads that were
- * taken out look like this.
+ * A partnership journal's record of the signed tree heads lost in a database restore.
+ *
+ * <p>It is accepted only if a head signed after the last surviving one covers it, so an attacker
+ * without the signing key cannot disguise removed heads as a restore.
  *
  * @param backup when the backup was made
- * @param kept the counter of the last head that was in it
- * @param lost the counter of the last one that was not; 0 where none was known when it was restored
- * @param hash the hash of that one
+ * @param kept the counter of the last head in the backup
+ * @param lost the counter of the last head not in the backup; 0 if none was known at the restore
+ * @param hash that head's hash
  */
 record Restored(Instant backup, long kept, long lost, String hash) {
   static final String KIND = "database-restored";
 
-  /** What an entry says, if it is one of these. */
+  /** Reads an entry, if it records a restore. */
   static Optional<Restored> of(Said said) {
     Json.Node what = said.what();
     return said.kind().equals(KIND)
@@ -31,7 +31,7 @@ record Restored(Instant backup, long kept, long lost, String hash) {
         : Optional.empty();
   }
 
-  /** Whether the first head that holds the entry was signed after the restore. */
+  /** Returns whether the first head that covers the entry was signed after the restore. */
   boolean signed(long place, List<StampedLeaf> leaves) {
     return leaves.stream()
         .filter(one -> one.leaf().place() >= place)
@@ -41,8 +41,8 @@ record Restored(Instant backup, long kept, long lost, String hash) {
   }
 
   /**
-   * Whether these heads are among the lost ones. A copy that ends before the last of them cannot be
-   * compared with it.
+   * Returns whether this restore accounts for the lost heads. If the external copy ends before the
+   * last lost head, the hash cannot be compared.
    */
   boolean explains(Outside.Lost heads) {
     long newest = heads.newest().head().counter();
@@ -52,7 +52,7 @@ record Restored(Instant backup, long kept, long lost, String hash) {
             || (newest == lost && heads.newest().head().hash().hex().equals(hash)));
   }
 
-  /** For whoever reads what a check came to. */
+  /** Describes the restore for the verification report. */
   String says(Outside.Lost heads) {
     long last = Math.max(lost, heads.newest().head().counter());
     return "The database was restored from a backup of "

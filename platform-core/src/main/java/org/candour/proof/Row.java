@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An entry as it stands in the place it is read from.
+ * A journal entry as read from the database or an export, for verification.
  *
- * @param content the stored bytes; empty where they were withheld from an export
- * @param columns what stands beside the bytes, by name; empty where nothing does
+ * @param content the stored bytes; empty if withheld from an export
+ * @param columns the columns stored alongside the bytes, by name; empty if there are none
  */
 public record Row(
     String subject,
@@ -21,7 +21,7 @@ public record Row(
     columns = Map.copyOf(columns);
   }
 
-  /** Whether its hash follows from its bytes and the rest, had it been written at that place. */
+  /** Returns whether its hash is correct, assuming it was written at this sequence number. */
   boolean fits(String partnership, long at) {
     return content
         .map(c -> Sha256.entry(previous, partnership, subject, at, format, c).equals(hash))

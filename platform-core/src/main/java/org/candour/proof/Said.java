@@ -12,23 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the bytes of an entry say, as far as the record can be checked by it. Formats 1 and later
- * are JSON with {@code stamp}, {@code what} and {@code verdict}.
+ * The parsed content of an entry, as far as verification needs it. Formats 1 and later are JSON
+ * with {@code stamp}, {@code what} and {@code verdict}.
  */
 record Said(Json.Node whole) {
   private static final ZoneId CIVIL = ZoneId.of("Europe/London");
 
-  /** The kind of the entry by which personal values are erased. */
+  /** The kind of the entry that erases personal values. */
   static final String ERASED = "values-erased";
 
-  /** The kind of the entry that begins a case. */
+  /** The kind of the entry that opens a case. */
   static final String OPENED = "case-opened";
 
   static Said of(Octets content) {
     return new Said(Json.parse(content.utf8()));
   }
 
-  /** The same without the verdict, which the check of a chain has no need to read. */
+  /** Parses an entry but skips the verdict, which chain verification does not need. */
   static Said brief(Octets content) {
     return new Said(Json.parse(content.utf8(), "verdict"));
   }
@@ -45,7 +45,7 @@ record Said(Json.Node whole) {
     return what().word("kind");
   }
 
-  /** The columns beside the bytes, by name, as the bytes say they are. */
+  /** Returns the expected column values derived from the content, by name. */
   Map<String, String> columns() {
     Map<String, String> columns = new HashMap<>();
     String happened = stamp().word("happened");
@@ -60,7 +60,10 @@ record Said(Json.Node whole) {
     return columns;
   }
 
-  /** Whether a column says what the bytes say: a moment may be written in more than one way. */
+  /**
+   * Returns whether a column matches its expected value. Timestamps are compared as instants, since
+   * their format may vary.
+   */
   static boolean same(String stands, String should) {
     return stands.equals(should)
         || (should.indexOf('T') > 0
@@ -72,7 +75,7 @@ record Said(Json.Node whole) {
     return LocalDate.parse(day).atTime(LocalTime.MIN).atZone(CIVIL).toInstant().toString();
   }
 
-  /** The commitments in it, by the ids of their values. */
+  /** Returns the salted hashes of its personal values, by value id. */
   Map<String, String> commitments() {
     Map<String, String> commitments = new LinkedHashMap<>();
     what()
@@ -85,7 +88,7 @@ record Said(Json.Node whole) {
     return commitments;
   }
 
-  /** The values that it says were erased. */
+  /** Returns the ids of the values that it records as erased. */
   List<String> erased() {
     List<String> erased = new ArrayList<>();
     if (kind().equals(ERASED)) {
@@ -94,12 +97,12 @@ record Said(Json.Node whole) {
     return erased;
   }
 
-  /** The reference that it gives a case, if it begins one. */
+  /** Returns the case reference, if the entry opens a case. */
   Optional<String> reference() {
     return kind().equals(OPENED) ? what().field("reference").words() : Optional.empty();
   }
 
-  /** The copy of a meeting that it rests on, if it rests on one. */
+  /** Returns its snapshot of a meeting, if it has one. */
   Optional<Json.Node> sitting() {
     Json.Node sitting = what().field("sitting");
     return sitting.fields().isEmpty() ? Optional.empty() : Optional.of(sitting);

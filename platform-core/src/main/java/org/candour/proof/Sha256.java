@@ -6,11 +6,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The hashes of the record. They are written here a second time, apart from the code that appends
- * entries, so that a fault there is found and not repeated; a test holds the two together.
+ * The audit trail's hash functions. They deliberately duplicate the code that appends entries, so
+ * that a bug there is detected rather than repeated. A test verifies that the two agree.
  */
 final class Sha256 {
-  /** What the first entry of a journal, and the first head of a partnership, follows. */
+  /** The predecessor hash of a journal's first entry and of a partnership's first head. */
   static final Octets START = Octets.of(new byte[32]);
 
   private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(Sha256::make);
@@ -27,8 +27,8 @@ final class Sha256 {
   }
 
   /**
-   * The hash of an entry: over the hash before it, the partnership and the subject (each after its
-   * length in four bytes), the place in eight bytes, the format in four, and the stored bytes.
+   * Hashes an entry: the previous hash, the partnership and subject (each with a four-byte length
+   * prefix), the eight-byte sequence number, the four-byte format and the stored bytes.
    */
   static Octets entry(
       Octets previous, String partnership, String subject, long place, int format, Octets stored) {
@@ -40,7 +40,7 @@ final class Sha256 {
         stored.raw());
   }
 
-  /** The commitment to a personal value: over its salt and its content. */
+  /** Hashes a personal value's salt followed by its content. */
   static Octets commitment(Octets salt, Octets content) {
     return of(salt.raw(), content.raw());
   }

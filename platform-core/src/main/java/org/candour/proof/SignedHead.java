@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** A head with its signature (Ed25519, 64 bytes). */
+/** A tree head with its 64-byte Ed25519 signature. */
 public record SignedHead(Head head, Octets signature) {
   private static final String SIGNATURE = "signature ";
 
-  /** As it stands in a file: the text, a line with the signature, and an empty line. */
+  /** Formats it for a file: the head's text, a signature line and a blank line. */
   public String block() {
     return head.text() + SIGNATURE + Base64.getEncoder().encodeToString(signature.raw()) + "\n\n";
   }
 
   /**
-   * The heads of a file, one after another.
+   * Parses a file of consecutive heads.
    *
-   * @throws IllegalArgumentException when one of them is not whole
+   * @throws IllegalArgumentException if one is incomplete
    */
   public static List<SignedHead> parse(String file) {
     List<SignedHead> heads = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** The Ed25519 key that signs heads and exports. It is never printed. */
+/** The Ed25519 private key that signs tree heads and exports. It is never printed. */
 public final class SigningKey {
   private static final String ED25519 = "Ed25519";
   private static final String BEGINS = "-----BEGIN PRIVATE KEY-----";
@@ -25,7 +25,6 @@ public final class SigningKey {
     this.known = known;
   }
 
-  /** A new one. */
   public static SigningKey generate() {
     return generate(new SecureRandom());
   }
@@ -43,9 +42,9 @@ public final class SigningKey {
   }
 
   /**
-   * The key of a PKCS #8 file in PEM, as {@code openssl genpkey -algorithm ed25519} writes it.
+   * Reads a PKCS #8 key in PEM, as written by {@code openssl genpkey -algorithm ed25519}.
    *
-   * @throws IllegalArgumentException when it is none, in a sentence without the key
+   * @throws IllegalArgumentException if it is not such a key; the message never includes the key
    */
   public static SigningKey ofPem(String pem) {
     int from = pem.indexOf(BEGINS);
@@ -65,21 +64,22 @@ public final class SigningKey {
   }
 
   /**
-   * The public key of a private one. The JDK derives it only while it generates a pair, from the
-   * bytes it draws: so it is given the seed of this key to draw.
+   * Derives the public key. The JDK does this only while generating a pair, so the generator is
+   * given this key's seed as its random source.
    */
   private static Octets publicOf(byte[] pkcs8) throws GeneralSecurityException {
     byte[] seed = new byte[32];
     if (pkcs8.length < 48) {
       throw new GeneralSecurityException("too short");
     }
-    System.arraycopy(pkcs8, 16, seed, 0, seed.length); // RFC 8410: 16 bytes come before the seed
+    System.arraycopy(
+        pkcs8, 16, seed, 0, seed.length); // RFC 8410: the seed follows a 16-byte prefix
     KeyPairGenerator generator = KeyPairGenerator.getInstance(ED25519);
     generator.initialize(255, new Drawn(seed));
     return Octets.of(generator.generateKeyPair().getPublic().getEncoded());
   }
 
-  /** Gives the same bytes, once. */
+  /** A random source that returns a fixed seed. */
   private static final class Drawn extends SecureRandom {
     private static final long serialVersionUID = 1L;
     private final transient byte[] seed;
@@ -94,7 +94,7 @@ public final class SigningKey {
     }
   }
 
-  /** PKCS #8 in PEM, for a file that only the service may read. */
+  /** Encodes the key as PKCS #8 in PEM, for a file that only the service may read. */
   public String pem() {
     return BEGINS
         + "\n"
@@ -104,17 +104,15 @@ public final class SigningKey {
         + "\n";
   }
 
-  /** The public key with its id. */
   public PublicKeyOf known() {
     return known;
   }
 
-  /** Whether the public key belongs to the private one. */
+  /** Returns whether the public key matches the private key. */
   public boolean whole() {
     return known.holds(Octets.of(PROBE), sign(Octets.of(PROBE)));
   }
 
-  /** The signature over these bytes. */
   public Octets sign(Octets content) {
     try {
       Signature signature = Signature.getInstance(ED25519);
@@ -126,7 +124,6 @@ public final class SigningKey {
     }
   }
 
-  /** A head, signed. */
   public SignedHead sign(Head head) {
     return new SignedHead(head, sign(Octets.utf8(head.text())));
   }

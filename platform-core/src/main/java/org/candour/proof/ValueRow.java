@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A personal value as it stands beside the journal.
+ * A personal value as stored outside the journal, for verification.
  *
- * @param withheld the exporter might not see it, so it is not in the file
+ * @param withheld whether it was left out of an export because the exporting user may not see it
  */
 public record ValueRow(
     String subject,

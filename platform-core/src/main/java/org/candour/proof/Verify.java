@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks exported files. Needs nothing but this package: {@code java -cp platform-core.jar
- * org.candour.proof.Verify case.zip}.
+ * The command-line verifier for exported files. It needs only this package: {@code java -cp
+ * platform-core.jar org.candour.proof.Verify case.zip}.
  */
 public final class Verify {
-  /** What was checked holds. */
+  /** Exit code: everything is intact. */
   public static final int HOLDS = 0;
 
-  /** Something is not as it was written. */
+  /** Exit code: an integrity violation was found. */
   public static final int FAULT = 1;
 
-  /** It could not be checked. */
+  /** Exit code: verification could not be run. */
   public static final int UNCHECKED = 2;
 
   private static final String USE =
@@ -29,12 +29,14 @@ public final class Verify {
 
   private Verify() {}
 
-  /** Checks the files named and ends with {@link #HOLDS}, {@link #FAULT} or {@link #UNCHECKED}. */
+  /**
+   * Verifies the named files and exits with {@link #HOLDS}, {@link #FAULT} or {@link #UNCHECKED}.
+   */
   public static void main(String[] arguments) {
     System.exit(run(List.of(arguments), System.out));
   }
 
-  /** The same, for whoever goes on afterwards. */
+  /** Verifies the named files and returns the exit code. */
   public static int run(List<String> arguments, PrintStream to) {
     List<Path> files = new ArrayList<>();
     Optional<Path> keys = Optional.empty();
@@ -76,7 +78,7 @@ public final class Verify {
     }
   }
 
-  /** What these files know. */
+  /** Reads the external heads and trusted keys from these files. */
   public static Outside outside(Optional<Path> heads, Optional<Path> keys) throws IOException {
     if (heads.isEmpty() && keys.isEmpty()) {
       return Outside.none();

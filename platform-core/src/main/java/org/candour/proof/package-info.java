@@ -1,8 +1,8 @@
 /**
- * Whether a record is as it was written: hash chains, Merkle trees over them, signed heads, and the
- * checks of a partnership's record and of an exported file. Knows nothing of what an entry means
- * and nothing of the code that wrote it. May import java only, so that it can be read, trusted and
- * run alone.
+ * Integrity verification of the audit trail: hash chains, Merkle trees, signed tree heads, and the
+ * checks of a partnership's data and of exported files. It is independent of what entries mean and
+ * of the code that wrote them. Depends only on the JDK, so that it can be audited and run on its
+ * own.
  */
 @NullMarked
 package org.candour.proof;

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.candour.body.Attendee;
 
 /**
- * At least so many people.
+ * A quorum of a minimum number of members.
  *
- * @param of those who count; empty for every member
+ * @param of the party they must belong to; empty for any member
  */
 public record AtLeast(int count, Optional<Party> of, Remote remote) implements Quorum {
   public AtLeast {

@@ -1,10 +1,10 @@
 package org.candour.quorum;
 
 /**
- * How much is enough: at least, or more than, a share of all or a plain number.
+ * A threshold: at least, or more than, a fraction or an absolute number.
  *
- * @param whole what the part is taken of; 0: the part is a plain number
- * @param more whether it must be passed and not only reached
+ * @param whole the denominator; 0 if {@code part} is an absolute number
+ * @param more whether it must be exceeded rather than reached
  */
 public record Bar(int part, int whole, boolean more) {
   public Bar {
@@ -13,22 +13,23 @@ public record Bar(int part, int whole, boolean more) {
     }
   }
 
-  /** At least a share. */
   public static Bar atLeast(int part, int whole) {
     return new Bar(part, whole, false);
   }
 
-  /** More than a share. */
   public static Bar moreThan(int part, int whole) {
     return new Bar(part, whole, true);
   }
 
-  /** At least a number. */
+  /** Creates a threshold of at least an absolute number. */
   public static Bar number(int number) {
     return new Bar(number, 0, false);
   }
 
-  /** The least that is enough of so many. A share of none is none. */
+  /**
+   * Returns the smallest count that meets the threshold out of this total. A fraction of zero is
+   * zero.
+   */
   public int needed(int all) {
     if (whole == 0) {
       return more ? part + 1 : part;
@@ -37,12 +38,12 @@ public record Bar(int part, int whole, boolean more) {
     return (int) (more && all > 0 ? share / whole + 1 : (share + whole - 1) / whole);
   }
 
-  /** Whether all of so many would be enough. Of nobody nothing is. */
+  /** Returns whether this total could meet the threshold. Always false for zero. */
   public boolean inReachOf(int all) {
     return all > 0 && needed(all) <= all;
   }
 
-  /** "at least half", "more than 2 in 3", "at least 75". */
+  /** Describes the threshold: "at least half", "more than 2 in 3", "at least 75". */
   public String words() {
     return (more ? "more than " : "at least ") + share();
   }

@@ -6,23 +6,23 @@ import org.candour.body.Attendee;
 import org.candour.rule.Sentence;
 
 /**
- * At least so many members, of whom at most a share may carry a tag: "six members, of whom no more
- * than half councillors". Such a sentence can be read two ways, so the reading is a visible
- * setting.
+ * A quorum of a minimum number of members, with a cap on the share from one group: "six members, of
+ * whom no more than half councillors". That wording is ambiguous, so the interpretation is an
+ * explicit setting.
  *
- * @param capped those whose share is capped; the label is plural ("councillors")
+ * @param capped the capped group, with a plural label ("councillors")
  */
 public record Capped(int count, Party capped, Share atMost, Reading reading, Remote remote)
     implements Quorum {
 
-  /** Of whom the share is taken. */
+  /** The base of the share. */
   public enum Reading {
     /**
-     * Of the number needed: six can be found among those present of whom at most three carry the
-     * tag.
+     * The number required: among those present there are six of whom at most three are in the
+     * group.
      */
     OF_THOSE_NEEDED,
-    /** Of everybody present who counts. */
+    /** All those present who count. */
     OF_ALL_PRESENT
   }
 
@@ -42,7 +42,7 @@ public record Capped(int count, Party capped, Share atMost, Reading reading, Rem
         counted.notCounted());
   }
 
-  /** The fewest people who do not carry the tag, with whom it can be met. */
+  /** Returns the minimum number of members needed from outside the capped group. */
   public int othersNeeded() {
     return count - atMost.of(count);
   }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.candour.body.Attendee;
 
 /**
- * Those present as a quorum sees them: seats that do not count fall out, and remote people where it
- * says so.
+ * Counts attendees for a quorum, excluding non-counting seats and, if the rule says so, remote
+ * attendees.
  */
 final class Counted {
   private Counted() {}

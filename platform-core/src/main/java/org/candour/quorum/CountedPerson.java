@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.body.Attendee;
 
-/** One person who counts, with every seat they sit in. */
+/** A person who counts, with all the seats they occupy. */
 public record CountedPerson(List<Attendee> seats) {
   public CountedPerson {
     seats = List.copyOf(seats);
@@ -14,7 +14,7 @@ public record CountedPerson(List<Attendee> seats) {
     return seats.get(0).shownAs();
   }
 
-  /** The agency that they act for. */
+  /** Returns the agency they represent. */
   Optional<String> agency() {
     return seats.stream().flatMap(seat -> seat.agency().stream()).findFirst();
   }

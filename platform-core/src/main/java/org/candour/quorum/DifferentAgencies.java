@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.body.Attendee;
 
-/** People of at least so many different agencies. Two of one agency count once. */
+/** A quorum of members from a minimum number of different agencies. Each agency counts once. */
 public record DifferentAgencies(int count, Remote remote) implements Quorum {
   public DifferentAgencies {
     if (count < 2) {

@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.candour.body.Attendee;
 import org.candour.rule.Sentence;
 
-/** One person from each of these. Two from one do not make up for none from another. */
+/**
+ * A quorum of one person from each party. A second person from one party does not make up for
+ * another's absence.
+ */
 public record EachOf(List<Party> parties, Remote remote) implements Quorum {
   public EachOf {
     parties = parties.stream().distinct().toList();

@@ -5,27 +5,26 @@ import java.util.Map;
 import org.candour.body.Seat;
 
 /**
- * How many people hold each seat of a body that counts, present or not.
+ * The number of holders, present or not, of each seat that counts towards a body's quorum.
  *
- * @param known whether anybody has said
+ * @param known whether the numbers were recorded
  */
 public record Filled(boolean known, List<Line> lines) {
   public Filled {
     lines = List.copyOf(lines);
   }
 
-  /** A seat and how many hold it. */
+  /** A seat and its number of holders. */
   public record Line(Seat seat, int people) {}
 
-  /** Nobody has said. */
   public static Filled notKnown() {
     return new Filled(false, List.of());
   }
 
   /**
-   * The seats that exist for a case, with how many people hold each.
+   * Creates the occupancy of the seats that apply to a case.
    *
-   * @param people by seat; empty: nobody has said
+   * @param people the number of holders by seat; empty if not recorded
    */
   public static Filled of(List<Seat> seats, Map<String, Integer> people) {
     return people.isEmpty()

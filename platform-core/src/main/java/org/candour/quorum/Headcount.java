@@ -12,7 +12,7 @@ import org.candour.body.AttendanceClass;
 import org.candour.body.Attendee;
 import org.candour.tenancy.PersonId;
 
-/** Who of those present counts, each person once, and why the others do not. */
+/** The attendees who count, each once, and the reasons why the others do not. */
 public record Headcount(List<CountedPerson> heads, List<NotCounted> notCounted) {
   public Headcount {
     heads = List.copyOf(heads);
@@ -20,9 +20,10 @@ public record Headcount(List<CountedPerson> heads, List<NotCounted> notCounted) 
   }
 
   /**
-   * Members are seated before deputies, so that a deputy gives way to the member they stand for.
+   * Counts the attendees. Members are seated before deputies, so a deputy gives way to their
+   * member.
    *
-   * @param refusal what else keeps somebody from counting here
+   * @param refusal returns any further reason to exclude an attendee
    */
   public static Headcount of(List<Attendee> present, Function<Attendee, Optional<String>> refusal) {
     Map<PersonId, List<Attendee>> seated = new LinkedHashMap<>();
@@ -73,7 +74,7 @@ public record Headcount(List<CountedPerson> heads, List<NotCounted> notCounted) 
         : Optional.empty();
   }
 
-  /** The people who carry this. */
+  /** Returns the counted people who belong to the party. */
   List<CountedPerson> who(Party party) {
     return heads.stream().filter(head -> head.is(party)).toList();
   }

@@ -8,9 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives each party a person of its own where that can be done. A person who belongs to two agencies
- * answers for one of them, whichever leaves the fewest without anybody (the usual augmenting-path
- * matching).
+ * Assigns each party its own representative where possible, by bipartite matching with augmenting
+ * paths. A person who belongs to two parties represents whichever leaves the fewest unrepresented.
  */
 final class Matching {
   private final List<CountedPerson> heads;
@@ -46,12 +45,12 @@ final class Matching {
         .findFirst();
   }
 
-  /** Who answers for this party. */
+  /** Returns the party's assigned representative. */
   Optional<CountedPerson> by(Party party) {
     return Optional.ofNullable(by.get(party));
   }
 
-  /** Everybody here from this party who does not answer for another. */
+  /** Returns all attendees from this party who do not represent another. */
   List<CountedPerson> from(Party party) {
     return heads.stream()
         .filter(head -> head.is(party))

@@ -3,13 +3,12 @@ package org.candour.quorum;
 import java.util.List;
 
 /**
- * One thing a quorum asks for.
+ * One requirement of a quorum, with its current status.
  *
- * @param metBy the names of those who meet it
- * @param says how it stands, as a sentence
- * @param toMend what is still needed, after "you need"
- * @param representative whether it asks for one person from somewhere, rather than for a number of
- *     members
+ * @param metBy the names of the attendees who count towards it
+ * @param says the status, as a sentence
+ * @param toMend what is still missing, phrased to follow "you need"
+ * @param representative whether it requires one person from a party rather than a number of members
  */
 public record Need(
     String label,
@@ -23,7 +22,6 @@ public record Need(
     metBy = List.copyOf(metBy);
   }
 
-  /** Whether enough are here. */
   public boolean met() {
     return here >= needed;
   }

@@ -2,9 +2,9 @@ package org.candour.quorum;
 
 import org.candour.body.Attendee;
 
-/** Somebody present who does not count, and why: the words after their name. */
+/** An attendee who does not count, with the reason phrased to follow their name. */
 public record NotCounted(Attendee attendee, String why) {
-  /** The whole sentence. */
+  /** Returns the full sentence. */
   public String says() {
     return attendee.shownAs() + " " + why + ".";
   }

@@ -3,15 +3,15 @@ package org.candour.quorum;
 import org.candour.body.Attendee;
 
 /**
- * Somebody a rule asks for.
+ * A group or post that a quorum rule requires.
  *
- * @param id the agency, tag or post, by {@code kind}
- * @param label for a sentence, after "someone from" ("the police"); for a post with its article
- *     ("the co-ordinator")
+ * @param id the agency, tag or post, depending on {@code kind}
+ * @param label the text following "someone from" ("the police"), or a post with its article ("the
+ *     co-ordinator")
  */
 public record Party(Kind kind, String id, String label) {
 
-  /** What the id names. */
+  /** What the id refers to. */
   public enum Kind {
     AGENCY,
     AGENCY_TAG,
@@ -19,22 +19,22 @@ public record Party(Kind kind, String id, String label) {
     POST
   }
 
-  /** Somebody of one agency. */
+  /** Matches a person from this agency. */
   public static Party agency(String id, String label) {
     return new Party(Kind.AGENCY, id, label);
   }
 
-  /** Somebody of an agency that carries a tag, whichever agency that is today. */
+  /** Matches a person from any agency that currently has the tag. */
   public static Party tagged(String tag, String label) {
     return new Party(Kind.AGENCY_TAG, tag, label);
   }
 
-  /** Somebody in a seat that carries a tag. */
+  /** Matches a person in a seat with the tag. */
   public static Party seat(String tag, String label) {
     return new Party(Kind.SEAT_TAG, tag, label);
   }
 
-  /** The holder of a post. */
+  /** Matches the holder of a post. */
   public static Party post(String id, String label) {
     return new Party(Kind.POST, id, label);
   }

@@ -2,14 +2,14 @@ package org.candour.quorum;
 
 import java.util.List;
 
-/** Needs that are a number of members. */
+/** Builds quorum requirements for a number of members. */
 final class People {
   private People() {}
 
   /**
-   * So many members.
+   * Builds the requirement for this many members.
    *
-   * @param who which, after "members": "from the police"; empty for any
+   * @param who the qualifier following "members", such as "from the police"; empty for any
    */
   static Need need(int needed, List<CountedPerson> here, String who) {
     int count = here.size();

@@ -5,27 +5,29 @@ import java.util.Optional;
 import org.candour.body.Attendee;
 
 /**
- * How many, and who, must be present. Members and their deputies count; guests, presenters and
- * those in attendance never do. A member and their own deputy count once, a person in two seats
- * counts once, and nobody stands in for an agency that is not their own.
+ * A rule on how many people, and which, must be present.
+ *
+ * <p>Members and deputies count; guests, presenters and those merely in attendance do not. A member
+ * and their deputy count once, as does a person in two seats. A person cannot represent an agency
+ * other than their own.
  */
 public sealed interface Quorum
     permits EachOf, AtLeast, DifferentAgencies, Capped, ShareOfFilled, Together, QuorumNotSet {
-  /** What it comes to with these people present, and so many seats filled. */
+  /** Evaluates the quorum for these attendees and this seat occupancy. */
   QuorumVerdict judge(List<Attendee> present, Filled filled);
 
-  /** The same where nobody has said how many seats are filled. */
+  /** Evaluates the quorum when seat occupancy is unknown. */
   default QuorumVerdict judge(List<Attendee> present) {
     return judge(present, Filled.notKnown());
   }
 
-  /** What it asks for, in words. */
+  /** Describes the requirement. */
   String words();
 
-  /** Whether those who take part online count; empty where no quorum is set. */
+  /** Returns whether remote attendees count; empty if no quorum is set. */
   Optional<Remote> online();
 
-  /** The quorums that must all be met, where it is several. */
+  /** Returns the component quorums of a combined quorum. */
   default List<Quorum> parts() {
     return List.of();
   }

@@ -6,11 +6,11 @@ import org.candour.body.Attendee;
 import org.candour.rule.Sentence;
 
 /**
- * The framework sets no quorum. A recommendation may be shown beside that; it is judged as a rule
- * only once the partnership has adopted it.
+ * The framework sets no quorum. A recommended one may be shown, but is enforced only once the
+ * partnership adopts it.
  */
 public record QuorumNotSet(Optional<Quorum> recommended, boolean adopted) implements Quorum {
-  /** Not set, and nothing recommended. */
+  /** Returns an unset quorum with no recommendation. */
   public static QuorumNotSet silent() {
     return new QuorumNotSet(Optional.empty(), false);
   }

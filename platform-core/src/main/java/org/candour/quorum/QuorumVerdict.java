@@ -5,11 +5,10 @@ import java.util.List;
 import org.candour.rule.Sentence;
 
 /**
- * Whether a meeting is quorate, in words for a tired person.
+ * Whether a meeting is quorate, with a plain explanation.
  *
- * @param needs what is asked for, met or not; where the quorum is not set, what its recommendation
- *     would ask for
- * @param notCounted who is present but does not count
+ * @param needs the requirements, met or not; if no quorum is set, those of the recommendation
+ * @param notCounted the attendees who do not count
  */
 public record QuorumVerdict(
     State state, String says, List<Need> needs, List<NotCounted> notCounted) {
@@ -20,26 +19,28 @@ public record QuorumVerdict(
     notCounted = List.copyOf(notCounted);
   }
 
-  /** How it stands. */
   public enum State {
     QUORATE,
     NOT_QUORATE,
-    /** The framework sets no quorum: nothing is refused for want of one. */
+    /** The framework sets no quorum, so nothing is refused for lack of one. */
     NOT_SET
   }
 
-  /** Whether business may go on as far as quorum goes. */
+  /** Returns whether the quorum allows business to proceed. */
   public boolean allows() {
     return state != State.NOT_QUORATE;
   }
 
-  /** The same where nobody with a seat is there: then nothing is decided, quorum or not. */
+  /**
+   * Returns the verdict when no seat holder is present, in which case nothing can be decided
+   * whatever the quorum.
+   */
   public QuorumVerdict withNobody() {
     return allows()
         ? new QuorumVerdict(
             State.NOT_QUORATE,
             "Nobody with a seat is recorded as being there. " + says,
-            state == State.NOT_SET ? List.of() : needs, // what is recommended is not asked for
+            state == State.NOT_SET ? List.of() : needs, // a recommendation is not a requirement
             notCounted)
         : this;
   }

@@ -5,10 +5,11 @@ import org.candour.body.Attendee;
 import org.candour.body.Mode;
 
 /**
- * Whether people who take part remotely count towards a quorum. Groups that meet online count them,
- * and so does a quorum that says nothing of it ({@link #NOT_SAID}). A body whose votes must be cast
- * in the room does not, unless its framework says so; where its document is silent that reading is
- * assumed, for it to confirm.
+ * Whether remote attendees count towards a quorum.
+ *
+ * <p>They count for groups that meet online and when the quorum does not say ({@link #NOT_SAID}).
+ * They do not count for a body that must vote in the room unless its framework says so; if its
+ * source document is silent, that interpretation is marked for the partnership to confirm.
  */
 public enum Remote {
   COUNTS("Whoever takes part online counts."),
@@ -21,7 +22,7 @@ public enum Remote {
     this.words = words;
   }
 
-  /** As a sentence; empty where nothing is said of it. */
+  /** Returns the rule as a sentence, or an empty string if it is not stated. */
   public String words() {
     return words;
   }

@@ -1,6 +1,6 @@
 package org.candour.quorum;
 
-/** A share such as 1 of 2: a half. */
+/** A proper fraction, such as 1 in 2. */
 public record Share(int part, int whole) {
   public Share {
     if (part < 1 || part >= whole) {
@@ -8,17 +8,16 @@ public record Share(int part, int whole) {
     }
   }
 
-  /** At most a half. */
   public static Share half() {
     return new Share(1, 2);
   }
 
-  /** The most people that are still within this share of so many. */
+  /** Returns this share of a number of people, rounded down. */
   int of(int people) {
     return people * part / whole;
   }
 
-  /** The fewest others with whom so many capped people are within this share of all. */
+  /** Returns the fewest other people needed to keep this many capped people within the share. */
   int othersFor(int capped) {
     int all = (capped * whole + part - 1) / part;
     return all - capped;

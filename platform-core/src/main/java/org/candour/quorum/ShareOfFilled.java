@@ -6,9 +6,9 @@ import org.candour.body.Attendee;
 import org.candour.rule.Sentence;
 
 /**
- * At least, or more than, a share of the seats that are filled, of all of them or of one class. A
- * vacant seat is not counted: a body that cannot fill its seats can still meet. Of a class of which
- * nobody holds a seat, nobody is asked for; of a whole body, always somebody.
+ * A quorum of a share of the filled seats, either all of them or one class. Vacant seats are
+ * ignored, so a body that cannot fill them can still meet. A class with no holders requires no
+ * attendees, but a whole body always requires at least one.
  */
 public record ShareOfFilled(Bar bar, SeatClass of, Remote remote) implements Quorum {
   @Override

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.body.Attendee;
 
-/** Several quorums at once; each must be met. */
+/** Several quorums that must all be met. */
 public record Together(List<Quorum> parts) implements Quorum {
   public Together {
     parts = List.copyOf(parts);

@@ -1,6 +1,6 @@
 /**
- * Quorum and voting: each rule type judges a meeting and answers in words. May import body,
- * criteria, tenancy, time, rule.
+ * Quorum and voting rules. Each rule type evaluates a meeting and explains the result. May depend
+ * on the domain packages for bodies, criteria, tenancy, time and rules.
  */
 @NullMarked
 package org.candour.quorum;

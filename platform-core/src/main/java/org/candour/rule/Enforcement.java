@@ -1,18 +1,18 @@
 package org.candour.rule;
 
 /**
- * What the engine does when a rule is not kept. A report of what happened elsewhere is never
- * refused for a rule, only marked.
+ * What the engine does when a rule is broken. A report of something that happened elsewhere is
+ * never refused for breaking a rule, only flagged.
  */
 public enum Enforcement {
-  /** The act is refused. */
+  /** The action is refused. */
   REFUSE,
-  /** The act is refused unless the person gives a reason, which is recorded as an override. */
+  /** The action is refused unless the user gives a reason, which is recorded as an override. */
   REFUSE_UNLESS_REASON,
-  /** The act goes through, marked. */
+  /** The action is accepted and flagged. */
   WARN,
-  /** Somebody is reminded. */
+  /** A reminder is sent. */
   REMIND,
-  /** Text carried for the reader; nothing is enforced. */
+  /** For information only; nothing is enforced. */
   INFORM
 }

@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The known word that somebody most likely meant. Only letters and digits count, small or capital.
+ * Suggests the known word that the user most likely meant. Only letters and digits are compared,
+ * ignoring case.
  */
 public final class Nearest {
-  /** A longer text is compared with nothing: it would take too long. */
+  /** Longer texts are not compared, because it would take too long. */
   private static final int LONGEST = 60;
 
   private static final Pattern OTHER_SIGNS = Pattern.compile("[^a-z0-9]");
@@ -19,23 +20,26 @@ public final class Nearest {
   private Nearest() {}
 
   private record Word(String word, int faults, int length) {
-    /** Two faults, or a third of a long word; in a very short one a second makes another word. */
+    /**
+     * Allows two edits, or a third of a long word. A very short word allows one, since two would
+     * make another word.
+     */
     boolean near() {
       return faults <= Math.min(length / 2, Math.max(2, length / 3));
     }
   }
 
-  /** The nearest known word, when few of its letters are wrong. */
+  /** Returns the closest known word, if it is close enough. */
   public static Optional<String> to(String said, Collection<String> known) {
     return compared(said, known).stream().findFirst().filter(Word::near).map(Word::word);
   }
 
-  /** “Did you mean ...?”, when a known word is near. */
+  /** Returns “Did you mean ...?” if a known word is close enough. */
   public static Optional<String> question(String said, Collection<String> known) {
     return to(said, known).map(word -> "Did you mean “" + word + "”?");
   }
 
-  /** The known words, the nearest first. */
+  /** Returns the known words, closest first. */
   public static List<String> first(String said, Collection<String> known) {
     return compared(said, known).stream().map(Word::word).toList();
   }
@@ -57,7 +61,10 @@ public final class Nearest {
     return OTHER_SIGNS.matcher(word.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 
-  /** How many letters are left out, put in, changed, or swapped with the next. */
+  /**
+   * Returns the edit distance, counting insertions, deletions, substitutions and adjacent
+   * transpositions.
+   */
   private static int faults(String a, String b) {
     int[][] faults = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

@@ -3,69 +3,66 @@ package org.candour.rule;
 import java.util.Optional;
 
 /**
- * One reason why something was refused, marked or found. A refusal always carries every reason at
- * once.
+ * One reason why something was refused, flagged or found. A refusal always lists all its reasons.
  *
- * @param says what is wrong, in words for the person who asked
- * @param remedy what they can do next
- * @param rule the partnership's rule it rests on, when it rests on one
- * @param field the input it speaks of, when it speaks of one
+ * @param says the message for the user
+ * @param remedy what the user can do next
+ * @param rule the partnership's rule behind it, if any
+ * @param field the input field it concerns, if any
  */
 public record Reason(
     Kind kind, String says, Optional<String> remedy, Optional<Rule> rule, Optional<String> field) {
 
-  /**
-   * What sort of reason it is. Only {@link #RULE} reasons let a report through, marked as a breach.
-   */
+  /** The kind of reason. Only {@link #RULE} reasons let a report through, flagged as a breach. */
   public enum Kind {
     /** A rule of the partnership's framework. */
     RULE,
-    /** The person's appointments do not carry it. */
+    /** The user's appointments do not permit the action. */
     AUTHORITY,
-    /** It would contradict the record: an unknown id, an act in the future. */
+    /** It contradicts the journal, such as an unknown id or an action in the future. */
     INTEGRITY,
     /** A field is missing or malformed. */
     INPUT,
-    /** The person acted on a page that has changed since. */
+    /** The data has changed since the user loaded the page. */
     STALE
   }
 
-  /** A reason that rests on a rule. */
+  /** Creates a reason based on a rule. */
   public static Reason of(Rule rule, String says) {
     return new Reason(Kind.RULE, says, Optional.empty(), Optional.of(rule), Optional.empty());
   }
 
-  /** A reason that rests on a rule, about one field. */
+  /** Creates a reason based on a rule, for one field. */
   public static Reason of(Rule rule, String field, String says) {
     return new Reason(Kind.RULE, says, Optional.empty(), Optional.of(rule), Optional.of(field));
   }
 
-  /** An input that is missing or malformed. */
+  /** Creates a reason for missing or malformed input. */
   public static Reason input(String field, String says) {
     return new Reason(Kind.INPUT, says, Optional.empty(), Optional.empty(), Optional.of(field));
   }
 
-  /** Something that would contradict the record. */
+  /** Creates a reason for input that contradicts the journal. */
   public static Reason integrity(String field, String says) {
     return new Reason(Kind.INTEGRITY, says, Optional.empty(), Optional.empty(), Optional.of(field));
   }
 
-  /** An act that the person's appointments do not carry. */
+  /** Creates a reason for a missing permission. */
   public static Reason authority(String says) {
     return new Reason(Kind.AUTHORITY, says, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** The same reason with what to do next. */
+  /** Returns a copy with this remedy. */
   public Reason toMend(String whatToDo) {
     return new Reason(kind, says, Optional.of(whatToDo), rule, field);
   }
 
-  /** The same reason about this input. */
+  /** Returns a copy for this input field. */
   public Reason about(String input) {
     return new Reason(kind, says, remedy, rule, Optional.of(input));
   }
 
-  /** The same reason resting on this rule. */
+  /** Returns a copy that cites this rule. */
   public Reason restingOn(Rule its) {
     return new Reason(kind, says, remedy, Optional.of(its), field);
   }

@@ -3,11 +3,11 @@ package org.candour.rule;
 import java.util.Optional;
 
 /**
- * One rule of a partnership: its id, what it says in plain words, how it is enforced and where it
- * stands.
+ * A partnership's rule: its id, plain-language text, enforcement level and citation.
  *
- * @param assumed the reading taken where the document is unclear, for the partnership to confirm
- * @param setAside who alone may go past it with a reason; empty: whoever acts
+ * @param assumed the interpretation used where the source is unclear, for the partnership to
+ *     confirm
+ * @param setAside who may override it with a reason; if empty, any acting user may
  */
 public record Rule(
     RuleId id,
@@ -17,12 +17,12 @@ public record Rule(
     Optional<String> assumed,
     Optional<SetAside> setAside) {
 
-  /** A rule of which it is not said who may go past it. */
+  /** Creates a rule with no restriction on who may override it. */
   public Rule(RuleId id, String says, Enforcement level, Citation cites, Optional<String> assumed) {
     this(id, says, level, cites, assumed, Optional.empty());
   }
 
-  /** The same rule enforced at this level, where what is asked of it is another thing. */
+  /** Returns a copy with another enforcement level. */
   public Rule at(Enforcement other) {
     return new Rule(id, says, other, cites, assumed, setAside);
   }

@@ -1,8 +1,8 @@
 package org.candour.rule;
 
 /**
- * The id that a partnership's framework gives one of its rules, such as {@code NS-H-06}. It keeps
- * its meaning across versions.
+ * The id of a rule in a partnership's framework, such as {@code NS-H-06}. Its meaning is stable
+ * across versions.
  */
 public record RuleId(String value) implements Comparable<RuleId> {
   public RuleId {

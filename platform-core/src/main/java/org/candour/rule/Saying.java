@@ -4,29 +4,28 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Something that a rule says, in words for whoever reads the policy, with what stands below it as a
- * list.
+ * A description of a rule for readers of the policy, with optional nested items.
  *
- * @param says a sentence, a limb of one, or the beginning that the list completes
+ * @param says a sentence, a sub-condition, or the lead-in to the nested list
  */
 public record Saying(String says, List<Saying> parts) {
   public Saying {
     parts = List.copyOf(parts);
   }
 
-  /** Said in one line. */
+  /** Creates a description with no nested items. */
   public static Saying of(String says) {
     return new Saying(says, List.of());
   }
 
-  /** After a beginning that it completes: "It is met when all of these are so:". */
+  /** Prefixes a lead-in, as in "It is met when all of these are so:". */
   public Saying after(String beginning) {
     return parts.isEmpty()
         ? of(beginning + " this is so: " + says)
         : new Saying(beginning + " " + says.replaceFirst(":$", " are so:"), parts);
   }
 
-  /** All of it in one line: what stands below is in brackets, so that it stays below. */
+  /** Flattens the description to one line, with nested items in parentheses. */
   public String line() {
     return parts.isEmpty()
         ? says

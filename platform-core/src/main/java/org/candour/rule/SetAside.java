@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who alone may go past a rule that gives way to a reason. A framework that says nothing lets
- * whoever acts give the reason.
+ * Restricts who may override a rule by giving a reason. Without it, any acting user may.
  *
- * @param posts the posts whose holders may, with what each is called; never empty
+ * @param posts the permitted posts, with their names; never empty
  */
 public record SetAside(Map<String, String> posts) {
   public SetAside {
@@ -19,12 +18,12 @@ public record SetAside(Map<String, String> posts) {
     }
   }
 
-  /** Whether somebody who holds these posts may. */
+  /** Returns whether a user with these posts may override the rule. */
   public boolean by(Set<String> held) {
     return posts.keySet().stream().anyMatch(held::contains);
   }
 
-  /** Who may, in words. */
+  /** Returns the names of the permitted posts, for display. */
   public String words() {
     return String.join(" or the ", posts.values());
   }

@@ -1,6 +1,6 @@
 /**
- * Rule ids, citations, enforcement levels and reasons: how an answer says which rule it rests on.
- * Imports java only.
+ * Rule ids, citations, enforcement levels and reasons, which let every result cite the rule behind
+ * it. Depends only on the JDK.
  */
 @NullMarked
 package org.candour.rule;

@@ -11,12 +11,12 @@ import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 
 /**
- * One kind of review in one partnership, in figures that may be shown beside another partnership's.
+ * Statistics for one kind of review in one partnership, safe to show beside another partnership's.
  *
- * @param concept the kind of review in the terms that partnerships share
- * @param reviews how many were received
- * @param stages how long the stages took, by stage; one that none reached is left out
- * @param concerns in how many of the reviews each concern is found
+ * @param concept the kind of review, in shared terms
+ * @param reviews the number received
+ * @param stages the time taken to reach each stage; stages that none reached are omitted
+ * @param concerns the number of reviews with each concern
  */
 public record Compared(
     String partnership,
@@ -31,15 +31,15 @@ public record Compared(
   }
 
   /**
-   * Calendar days from the referral to a stage.
+   * Calendar days from referral to a stage.
    *
-   * @param reached by how many reviews
-   * @param fourInFive within how many days four in five of those had reached it. The longest is not
-   *     told: that is one case's number, and the one that is known by it
+   * @param reached the number of reviews that reached it
+   * @param fourInFive the 80th percentile. The maximum is not shown, because it could identify a
+   *     single case
    */
   public record Days(Figure reached, Figure median, Figure fourInFive) {}
 
-  /** The kinds of review of a partnership, in alphabetical order. */
+  /** Returns the statistics for each kind of review, in alphabetical order. */
   static List<Compared> of(String partnership, String name, List<ReviewFigures> all) {
     Map<String, List<ReviewFigures>> byConcept =
         new TreeMap<>(all.stream().collect(Collectors.groupingBy(ReviewFigures::concept)));
@@ -50,7 +50,7 @@ public record Compared(
 
   private static Compared of(
       String partnership, String name, String concept, List<ReviewFigures> reviews) {
-    // of so few reviews nothing else is said: what one of them came to would be known
+    // with so few reviews, any further statistic could reveal one review's outcome
     boolean few = Figure.of(reviews.size()).suppressed();
     return new Compared(
         partnership,
@@ -74,7 +74,7 @@ public record Compared(
     return stages;
   }
 
-  /** After how many days each of those that reached a stage did, in order. */
+  /** Returns the sorted durations in days of the reviews that reached a stage. */
   static long[] days(List<ReviewFigures> reviews, Stage stage) {
     return reviews.stream()
         .filter(r -> r.days().containsKey(stage))
@@ -87,7 +87,7 @@ public record Compared(
     return Figure.from(sorted.length, middle(sorted));
   }
 
-  /** The middle one, or the lower of the two in the middle: a number of days that did occur. */
+  /** Returns the lower median, so that the result is an actual value. */
   static long middle(long[] sorted) {
     return sorted[(sorted.length - 1) / 2];
   }
@@ -96,7 +96,7 @@ public record Compared(
     return Figure.from(sorted.length, within(sorted));
   }
 
-  /** Within how many days four in five were there. */
+  /** Returns the 80th percentile. */
   static long within(long[] sorted) {
     return sorted[(4 * sorted.length + 4) / 5 - 1];
   }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.candour.engine.scrutiny.ReviewFigures;
 
-/** What a scrutineer looks for in a review. */
+/** A warning sign that a scrutineer looks for in a review. */
 public enum Concern {
   LATE("late", "Time limits met late or passed"),
   OVERDUE("overdue", "Time limits overdue now"),
@@ -22,22 +22,20 @@ public enum Concern {
     this.label = label;
   }
 
-  /** As it stands in addresses. */
+  /** Returns the code used in URLs. */
   public String code() {
     return code;
   }
 
-  /** That of such a code. */
   public static Optional<Concern> of(String code) {
     return Arrays.stream(values()).filter(one -> one.code.equals(code)).findFirst();
   }
 
-  /** In words. */
   public String label() {
     return label;
   }
 
-  /** How often it is found in a review. */
+  /** Returns the number of occurrences in a review. */
   public int in(ReviewFigures review) {
     return switch (this) {
       case LATE -> review.limits().late();

@@ -16,10 +16,10 @@ import org.candour.spreadsheet.Column;
 import org.candour.spreadsheet.Spreadsheet;
 
 /**
- * The reviews of a period in one partnership as a spreadsheet: what they come to by kind, and one
- * by one. Whoever reads it may read each of these cases, so small numbers are not withheld.
+ * A spreadsheet of one partnership's reviews in a period, summarised by kind and listed
+ * individually. Small numbers are not suppressed, because the reader has access to every case.
  *
- * @param only what is to be found in those that are listed one by one; empty: anything
+ * @param only the concern that listed reviews must have; empty lists all
  */
 record FiguresSheet(List<ReviewFigures> all, Optional<Concern> only)
     implements Spreadsheet.Content {

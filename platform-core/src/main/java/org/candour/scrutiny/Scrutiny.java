@@ -17,15 +17,14 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * The figures that a scrutineer compares. A partnership that has not appointed the person is not
- * among them, nor is one where the person holds something else. Each partnership's record says that
- * its cases were read.
+ * Provides the statistics that a scrutineer compares, covering only partnerships that appointed the
+ * user as a scrutineer. The read is recorded in each partnership's access log.
  */
 @ApplicationScoped
 public class Scrutiny {
   private final Casework casework;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Scrutiny() {
     this.casework = null;
@@ -36,14 +35,14 @@ public class Scrutiny {
     this.casework = casework;
   }
 
-  /** Whether the person scrutinises anywhere today. */
+  /** Returns whether the user is currently a scrutineer of any partnership. */
   public boolean scrutinises(PersonId person) {
     return !appointedIn(person).isEmpty();
   }
 
   /**
-   * The kinds of review of every partnership that appointed the person to scrutinise, for the
-   * reviews received in a period; small numbers withheld.
+   * Returns statistics by partnership and kind of review for the reviews received in a period, with
+   * small numbers suppressed.
    */
   public List<Compared> compare(PersonId person, Period period) {
     List<Compared> rows = new ArrayList<>();
@@ -62,15 +61,17 @@ public class Scrutiny {
     return rows;
   }
 
-  /** The reviews of one partnership, one by one, for who scrutinises or runs it; else empty. */
+  /**
+   * Returns a partnership's individual reviews, or empty unless the user scrutinises or runs it.
+   */
   public Optional<List<ReviewFigures>> reviews(Who who, Period period) {
     return casework.scrutiny().cases(who, period).map(its -> figures(its, period));
   }
 
   /**
-   * The same as a spreadsheet, with what they come to.
+   * Returns the reviews and their summary as a spreadsheet.
    *
-   * @param only what is to be found in those that are listed; empty: anything
+   * @param only the concern that listed reviews must have; empty lists all
    */
   public Optional<ListFile> file(Who who, Period period, Optional<Concern> only) {
     return reviews(who, period)

@@ -1,6 +1,6 @@
 /**
- * What a scrutineer reads across the partnerships that appointed them: each in turn, under its own
- * tenant, through casework. There is no door here that names no partnership.
+ * Statistics for scrutineers across the partnerships that appointed them. Each partnership is read
+ * separately, as its own tenant, through the application layer; there is no cross-tenant query.
  */
 @NullMarked
 package org.candour.scrutiny;

@@ -6,11 +6,11 @@ import java.util.Map;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What somebody sent, as it is kept for them.
+ * A submitted form saved for its user.
  *
- * @param address the path it was sent to
- * @param title of the page it was on, empty when it was not said
- * @param fields every field by its name, without the token that showed it to be ours
+ * @param address the path it was posted to
+ * @param title the title of its page; empty if not given
+ * @param fields the values by field name, without the CSRF token
  */
 public record KeptForm(
     PartnershipId partnership,

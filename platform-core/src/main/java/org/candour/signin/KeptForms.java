@@ -23,23 +23,24 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * Keeps what somebody sent after their session had ended, until they have signed in again; and what
- * they sent last, for when they go back to it. It can be read in the same browser only, by the same
- * person only, and for some hours only: the key to it is in a cookie and nowhere else. Nothing of
- * it is ever sent on by itself.
+ * Saves forms submitted after a session expired, until the user signs in again, and the last form
+ * submitted, for back navigation.
+ *
+ * <p>A form can be read only by the same user in the same browser, and only for a few hours; its
+ * key exists only in a cookie. It is never resubmitted automatically.
  */
 @ApplicationScoped
 public class KeptForms {
-  /** No more of one kind are kept for a person in a partnership: the oldest makes room. */
+  /** The maximum number of forms per purpose, user and partnership. The oldest is evicted. */
   static final int MOST = 10;
 
-  /** What a form is kept for. Its id begins with it. */
+  /** Why a form is saved. It determines the prefix of the id. */
   public enum Purpose {
-    /** It came after its session had ended, and is offered once they have signed in. */
+    /** Submitted after the session expired; offered again after sign-in. */
     TOO_LATE(""),
-    /** It wrote nothing, and the page that answers it is made anew for whoever goes back to it. */
+    /** Changed nothing; its response page is rebuilt if the user navigates back. */
     ANSWERED("a-"),
-    /** It was refused or asked about, and whoever goes back finds what they had written. */
+    /** Refused or queried; the input is restored if the user navigates back. */
     GIVEN_BACK("b-");
 
     private final String mark;
@@ -48,7 +49,7 @@ public class KeptForms {
       this.mark = mark;
     }
 
-    /** Of the form of this id. */
+    /** Returns the purpose encoded in a form id. */
     public static Purpose of(String id) {
       return id.startsWith(ANSWERED.mark)
           ? ANSWERED
@@ -64,7 +65,7 @@ public class KeptForms {
   private final InstantSource clock;
   private final SessionLimits limits;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected KeptForms() {
     this.store = null;
@@ -72,7 +73,6 @@ public class KeptForms {
     this.limits = null;
   }
 
-  /** Forms that are kept here, by this clock and these limits. */
   @Inject
   public KeptForms(Store store, InstantSource clock, SessionLimits limits) {
     this.store = store;
@@ -80,12 +80,12 @@ public class KeptForms {
     this.limits = limits;
   }
 
-  /** What is kept, as it is written down. */
+  /** The stored content of a form. */
   public record Content(String address, String title, Map<String, List<String>> fields) {}
 
   /**
-   * Keeps a form that came too late, for somebody who holds or has held something in that
-   * partnership; for anybody else there is nothing to keep, and this says false.
+   * Saves a form submitted after the session expired. Returns false unless the user has or had a
+   * role in the partnership.
    */
   public boolean keep(
       PartnershipId partnership,
@@ -98,7 +98,10 @@ public class KeptForms {
     return keep(Purpose.TOO_LATE, partnership, person, browser, content).isPresent();
   }
 
-  /** The same for any purpose: its id, or nothing where there is nothing to keep. */
+  /**
+   * Saves a form for any purpose and returns its id, or empty if the user never had a role in the
+   * partnership.
+   */
   public Optional<String> keep(
       Purpose purpose,
       PartnershipId partnership,
@@ -130,7 +133,7 @@ public class KeptForms {
   }
 
   /**
-   * What came too late of this person and can be read in this browser, in any of their
+   * Returns the user's forms from expired sessions that this browser can decrypt, across all their
    * partnerships.
    */
   public List<KeptForm> of(PersonId person, Secret browser) {
@@ -145,15 +148,15 @@ public class KeptForms {
     return Purpose.of(id) == Purpose.TOO_LATE;
   }
 
-  /** One form, whatever it is kept for. */
+  /** Finds a form of any purpose. */
   public Optional<KeptForm> find(
       PartnershipId partnership, PersonId person, Secret browser, String id) {
     return store.untilDone(tx -> read(tx, partnership, person, browser, id::equals).findFirst());
   }
 
   /**
-   * It was taken up or refused, and is no longer kept. With one that was given back go all of
-   * these: they were earlier attempts.
+   * Deletes a form that was resumed or discarded. Deleting a refused form also deletes the other
+   * refused ones, which were earlier attempts.
    */
   public void drop(PartnershipId partnership, PersonId person, String id) {
     store.untilDone(
@@ -168,7 +171,7 @@ public class KeptForms {
         });
   }
 
-  /** How long a form is kept. */
+  /** Returns how long a form is retained. */
   public Duration keptFor() {
     return limits.kept();
   }

@@ -7,14 +7,13 @@ import java.time.Duration;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * How long a session lasts, by settings written as ISO 8601 durations ({@code PT30M}).
+ * Session timeouts, configured as ISO 8601 durations ({@code PT30M}).
  *
- * @param idle without asking for a page ({@code candour.session.idle}, 30 minutes)
- * @param longest at all, however busy ({@code candour.session.longest}, 10 hours)
- * @param warning so long before its end the page says so ({@code candour.session.warning}, 5
- *     minutes)
- * @param kept how long a form is kept that came too late ({@code candour.session.form-kept}, 6
- *     hours)
+ * @param idle the idle timeout ({@code candour.session.idle}, 30 minutes)
+ * @param longest the absolute timeout ({@code candour.session.longest}, 10 hours)
+ * @param warning how long before expiry the page warns ({@code candour.session.warning}, 5 minutes)
+ * @param kept how long a form from an expired session is retained ({@code
+ *     candour.session.form-kept}, 6 hours)
  */
 public record SessionLimits(Duration idle, Duration longest, Duration warning, Duration kept) {
   private static final Duration LEAST = Duration.ofSeconds(1);
@@ -43,7 +42,7 @@ public record SessionLimits(Duration idle, Duration longest, Duration warning, D
     return config.getOptionalValue(name, Duration.class).orElse(otherwise);
   }
 
-  /** Gives the limits of this service to whoever asks. */
+  /** The CDI producer of the configured limits. */
   @ApplicationScoped
   static class Given {
     @Produces

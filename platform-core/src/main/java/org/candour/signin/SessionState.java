@@ -5,24 +5,24 @@ import org.candour.casework.store.SessionRow;
 import org.candour.tenancy.PersonId;
 
 /**
- * How somebody's session stands.
+ * The status of a user's session.
  *
- * @param ends when it ends unless they ask for a page before; when it ended, once it has
- * @param last whether nothing can put that end off
+ * @param ends when it expires without further activity, or when it ended
+ * @param last whether the absolute timeout applies, so activity cannot extend it
  */
 public record SessionState(PersonId person, Standing standing, Instant ends, boolean last) {
-  /** The name under which a request carries it, once its cookie has been looked at. */
+  /** The request attribute that holds the state once the cookie has been checked. */
   public static final String OF_REQUEST = SessionState.class.getName();
 
-  /** The name under which it carries why that could not be done: the database did not answer. */
+  /** The request attribute that holds the error if the database was unavailable for that check. */
   public static final String NOT_KNOWN = OF_REQUEST + ".notKnown";
 
-  /** Signed in, or why no longer. */
+  /** Whether the session is active, or why it ended. */
   public enum Standing {
     SIGNED_IN,
-    /** No page was asked for, for too long. */
+    /** The idle timeout was reached. */
     IDLE,
-    /** It lasted as long as one may. */
+    /** The absolute timeout was reached. */
     OVER,
     SIGNED_OUT
   }
@@ -39,7 +39,6 @@ public record SessionState(PersonId person, Standing standing, Instant ends, boo
     return new SessionState(row.person(), standing, ends, last);
   }
 
-  /** Whether they may act. */
   public boolean signedIn() {
     return standing == Standing.SIGNED_IN;
   }

@@ -16,27 +16,28 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * Sessions of pages. Each is known by the hash of a secret that only its browser holds, and is
- * looked up with every request, so that one that was ended anywhere has ended everywhere.
+ * Manages browser sessions. Each is identified by the hash of a secret that only the browser holds.
+ * It is looked up on every request, so ending it takes effect on all nodes at once.
  */
 @ApplicationScoped
 public class Sessions {
   private static final String TICKET = "ticket";
   private static final int HANDLE = 16;
 
-  /**
-   * An ended session says for this long whose it was, so that a form sent late is kept for them.
-   */
+  /** How long an ended session is retained, so that a late form can be saved for its user. */
   private static final Duration REMEMBERED = Duration.ofDays(1);
 
-  /** Being seen is written down so many times within the idle limit, not with every request. */
+  /**
+   * How many times per idle period the last-seen time is updated, to avoid a write on every
+   * request.
+   */
   private static final int TIMES_WRITTEN = 30;
 
   private final Store store;
   private final InstantSource clock;
   private final SessionLimits limits;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Sessions() {
     this.store = null;
@@ -44,7 +45,6 @@ public class Sessions {
     this.limits = null;
   }
 
-  /** Sessions that are kept here, by this clock and these limits. */
   @Inject
   public Sessions(Store store, InstantSource clock, SessionLimits limits) {
     this.store = store;
@@ -53,10 +53,10 @@ public class Sessions {
   }
 
   /**
-   * Begins one for somebody who has just shown who they are. What this answers is for their browser
-   * only, and has never been used before.
+   * Starts a session for a user who has just authenticated and returns a fresh secret for their
+   * browser.
    *
-   * @param ticket what the sign-in needs to end the session there too
+   * @param ticket what the identity provider needs to end its own session at sign-out
    */
   public Secret begin(PersonId person, Optional<String> ticket) {
     Secret secret = Secret.made();
@@ -79,7 +79,7 @@ public class Sessions {
     return secret;
   }
 
-  /** How the session stands, which a request for a page puts off the end of. */
+  /** Returns the session's state and extends its idle timeout. */
   public Optional<SessionState> enter(Secret secret) {
     Instant now = now();
     return store.untilSure(
@@ -97,7 +97,7 @@ public class Sessions {
         });
   }
 
-  /** How the session stands; looking changes nothing. */
+  /** Returns the session's state without extending it. */
   public Optional<SessionState> look(Secret secret) {
     Instant now = now();
     return store.untilSure(
@@ -113,7 +113,7 @@ public class Sessions {
         .map(Octets::utf8);
   }
 
-  /** Ends it, and gives the ticket with which it can be ended at the sign-in too. */
+  /** Ends the session and returns the ticket for signing out at the identity provider. */
   public Optional<String> end(Secret secret) {
     Instant now = now();
     return store
@@ -128,7 +128,7 @@ public class Sessions {
         .map(Octets::utf8);
   }
 
-  /** Where the person of this session is signed in now, the newest first. */
+  /** Lists the user's active sessions, newest first. */
   public List<SignedIn> everywhere(Secret here) {
     Instant now = now();
     return store.untilDone(
@@ -145,10 +145,10 @@ public class Sessions {
   }
 
   /**
-   * Ends sessions of the same person, but never the one that asks: that is signing out.
+   * Ends the user's other sessions, never the current one.
    *
-   * @param handle which one; empty for all of them
-   * @return how many were ended
+   * @param handle the session to end; empty for all
+   * @return the number ended
    */
   public int endElsewhere(Secret here, Optional<String> handle) {
     Instant now = now();
@@ -170,12 +170,14 @@ public class Sessions {
         .toList();
   }
 
-  /** The row's key is a hash of what the browser holds; this is a hash of that. */
+  /**
+   * Derives a public handle by hashing the row's key, which is itself the hash of the browser's
+   * secret.
+   */
   private static String handle(SessionRow row) {
     return Secret.hash(row.id().array()).hex().substring(0, HANDLE);
   }
 
-  /** How long sessions last. */
   public SessionLimits limits() {
     return limits;
   }

@@ -3,11 +3,11 @@ package org.candour.signin;
 import java.time.Instant;
 
 /**
- * Where somebody is signed in, as they themselves see it. Of the browser nothing is known.
+ * One of a user's active sessions, as shown to them. Nothing is stored about the browser.
  *
- * @param handle what tells it from their others; it opens nothing
- * @param since when they signed in there
- * @param seen when a page was last asked for there, or a little before
- * @param here whether it is the session that asks
+ * @param handle identifies the session but grants no access
+ * @param since when the user signed in
+ * @param seen the time of the last request, or slightly earlier
+ * @param here whether it is the current session
  */
 public record SignedIn(String handle, Instant since, Instant seen, boolean here) {}

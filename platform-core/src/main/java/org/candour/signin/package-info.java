@@ -1,7 +1,7 @@
 /**
- * Who is signed in on pages and until when, and the forms kept for somebody whose session ended
- * while they wrote. It says who, never what they may do. Builds on casework (store, clock) and
- * tenancy, with CDI, MicroProfile Config and Jackson.
+ * Browser sessions, and forms saved for users whose session expired while they were writing.
+ * Handles authentication only, never authorisation. Depends on the application layer (store and
+ * clock), tenancy, CDI, MicroProfile Config and Jackson.
  */
 @NullMarked
 package org.candour.signin;

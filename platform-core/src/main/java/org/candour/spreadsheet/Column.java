@@ -1,23 +1,23 @@
 package org.candour.spreadsheet;
 
 /**
- * A column of a sheet.
+ * A worksheet column.
  *
- * @param width in letters
- * @param format how the workbook shows what stands in it
+ * @param width the width in characters
+ * @param format the Excel number format
  */
 public record Column(String heading, int width, String format) {
-  /** Text, which is never calculated and never taken for a date. */
+  /** Creates a text column, whose cells are never treated as formulas or dates. */
   public static Column text(String heading, int width) {
     return new Column(heading, width, "@");
   }
 
-  /** Days, which can be sorted. */
+  /** Creates a sortable date column. */
   public static Column day(String heading) {
     return new Column(heading, 13, "dd/mm/yyyy");
   }
 
-  /** Whole numbers, which can be added up. */
+  /** Creates an integer column. */
   public static Column number(String heading) {
     return new Column(heading, 13, "0");
   }

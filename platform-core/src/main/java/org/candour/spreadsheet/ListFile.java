@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A list as a workbook to be saved.
+ * A list to download as a workbook.
  *
- * @param name what the file is called, without its ending
+ * @param name the file name, without its extension
  */
 public record ListFile(String name, Spreadsheet.Content content) {
-  /** What a workbook is, for whoever receives it. */
+  /** The media type of an .xlsx file. */
   public static final String TYPE =
       "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-  /** Writes all of it. */
   public void writeTo(OutputStream out) throws IOException {
     Spreadsheet.write(out, content);
   }

@@ -8,15 +8,12 @@ import org.candour.printing.LineBreaks;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/**
- * An Excel workbook, written while it is sent: however long a list is, some rows of it are in
- * memory at a time.
- */
+/** Streams an Excel workbook, holding only one batch of rows in memory at a time. */
 public final class Spreadsheet {
-  /** How many rows are kept before they are written. */
+  /** The number of rows buffered before a flush. */
   private static final int TOGETHER = 500;
 
-  /** The most characters that a cell takes. */
+  /** Excel's limit on the characters in a cell. */
   private static final int LONGEST = 32_767;
 
   private final Workbook book;
@@ -25,14 +22,17 @@ public final class Spreadsheet {
     book = new Workbook(out, "Candour", "1.0");
   }
 
-  /** What a workbook holds. */
+  /** The content of a workbook. */
   @FunctionalInterface
   public interface Content {
-    /** Writes its sheets, one after the other. */
+    /** Writes the sheets in order. */
     void writeTo(Spreadsheet book) throws IOException;
   }
 
-  /** Writes a whole workbook. One that breaks off has no end, so that nobody takes it for whole. */
+  /**
+   * Writes a workbook. After a failure the file is left unterminated, so it cannot be mistaken for
+   * a complete one.
+   */
   public static void write(OutputStream out, Content content) throws IOException {
     Spreadsheet its = new Spreadsheet(out);
     content.writeTo(its);
@@ -42,11 +42,10 @@ public final class Spreadsheet {
   /** The rows of a sheet. */
   @FunctionalInterface
   public interface Rows {
-    /** Writes them in their order. */
     void writeTo(Sheet sheet) throws IOException;
   }
 
-  /** Writes a sheet, with its headings above it wherever somebody reads in it. */
+  /** Writes a sheet with a frozen header row. */
   public void sheet(String name, List<Column> columns, Rows rows) throws IOException {
     Sheet sheet = new Sheet(book.newWorksheet(name), columns);
     rows.writeTo(sheet);
@@ -77,7 +76,7 @@ public final class Spreadsheet {
     /**
      * Writes the next row.
      *
-     * @param cells a day, a number, or else text: for each column one, empty text for none
+     * @param cells one date, number or text per column; empty text for a blank cell
      */
     public void row(Object... cells) throws IOException {
       for (int i = 0; i < cells.length; i++) {

@@ -1,6 +1,6 @@
 /**
- * Writes lists as Excel workbooks. Knows nothing of cases. May import java and the library for
- * workbooks only.
+ * Writes lists as Excel workbooks. Knows nothing about cases. Depends only on the JDK and the
+ * workbook library.
  */
 @NullMarked
 package org.candour.spreadsheet;

@@ -1,8 +1,8 @@
 package org.candour.tenancy;
 
 /**
- * The partnership (tenant) whose records are meant. It is fixed at the edge and passed to every
- * call.
+ * The id of a partnership (tenant). It is resolved when a request arrives and passed explicitly to
+ * every call.
  */
 public record PartnershipId(String value) {
   public PartnershipId {

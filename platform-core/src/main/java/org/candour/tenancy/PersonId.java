@@ -3,9 +3,9 @@ package org.candour.tenancy;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A person as the sign-in knows them. It says who, never what they may do. */
+/** A person's id, as known to the sign-in. It identifies them but implies no permissions. */
 public record PersonId(String value) {
-  /** The longest id, in characters. */
+  /** The maximum length of an id, in characters. */
   public static final int LONGEST = 80;
 
   public PersonId {
@@ -14,7 +14,7 @@ public record PersonId(String value) {
     }
   }
 
-  /** Somebody by this id, unless nobody can have it. */
+  /** Parses an id, or returns empty if it is invalid. */
   public static Optional<PersonId> of(@Nullable String value) {
     return Optional.ofNullable(value).filter(PersonId::possible).map(PersonId::new);
   }

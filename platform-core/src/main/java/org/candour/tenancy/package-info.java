@@ -1,4 +1,4 @@
-/** Who is who on the shared service: the partnership (tenant) and the person. Imports java only. */
+/** Identifiers for the partnership (tenant) and the person. Depends only on the JDK. */
 @NullMarked
 package org.candour.tenancy;
 

@@ -16,14 +16,13 @@ public record Age(int years) {
     }
   }
 
-  /** The age on a day; none before birth. */
+  /** Returns the age on a day, or empty before birth. */
   public static Optional<Age> on(LocalDate day, LocalDate born) {
     return day.isBefore(born)
         ? Optional.empty()
         : Optional.of(new Age((int) ChronoUnit.YEARS.between(born, day)));
   }
 
-  /** Whether the birthday of that age is still to come. */
   public boolean under(int age) {
     return years < age;
   }

@@ -2,9 +2,9 @@ package org.candour.time;
 
 import java.util.Locale;
 
-/** Checks and words the number in a limit. */
+/** Validates and formats the number in a time limit. */
 final class Amount {
-  /** From here on a number has a comma; below, a format is a slow way to write it. */
+  /** The smallest number with a thousands separator. Smaller ones skip the slow formatter. */
   private static final int GROUPED = 1_000;
 
   private Amount() {}

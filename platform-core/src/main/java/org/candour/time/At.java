@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A known moment, in UTC. Anything finer than a microsecond is cut off, since the record keeps
- * microseconds and a value must read back as it was written.
+ * An exact time, in UTC. It is truncated to microseconds, the precision of storage, so that it
+ * reads back unchanged.
  */
 public record At(Instant instant) implements When {
 

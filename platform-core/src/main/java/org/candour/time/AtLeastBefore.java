@@ -3,23 +3,23 @@ package org.candour.time;
 import java.time.LocalDate;
 
 /**
- * One event must come at least a limit before another, as papers must reach a panel some working
- * days before publication. The second may come on the day the limit is reached, counted from the
- * first.
+ * A minimum gap between two events, such as papers reaching a panel some working days before
+ * publication. The second event may happen on the day that the gap, counted from the first, is
+ * reached.
  */
 public record AtLeastBefore(Limit gap) {
 
-  /** The first day on which the second event may come, given the first. */
+  /** Returns the earliest day for the second event, given the first. */
   public LocalDate earliest(When first, WorkingCalendar calendar) {
     return gap.from(first, calendar).day();
   }
 
-  /** Whether a second event comes too soon after the first. */
+  /** Returns whether the second event is too soon after the first. */
   public boolean tooSoon(When first, When second, WorkingCalendar calendar) {
     return gap.from(first, calendar).tooEarly(second);
   }
 
-  /** The last day on which the first event may come, given the day of the second. */
+  /** Returns the latest day for the first event, given the day of the second. */
   public LocalDate latestFirst(LocalDate second, WorkingCalendar calendar) {
     long tooFew = -1;
     long enough = 0;

@@ -11,26 +11,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Days on which a thing may not be done, both ends included. */
+/** Days on which something may not be done. Ranges are inclusive. */
 public sealed interface Barred
     permits Barred.Around, Barred.EachYear, Barred.Once, Barred.Yearly, Barred.OfTheWeek {
 
-  /** Whether the thing may not be done on this day. */
+  /** Returns whether this day is blocked. */
   boolean holds(LocalDate day);
 
-  /** The first day from this one on which it may be done. */
+  /** Returns the first permitted day on or after this one. */
   LocalDate free(LocalDate day);
 
-  /** The days in words. */
   String words();
 
-  /** The days so near to an event, before and after it, and that of the event itself. */
+  /** Blocks the day of an event and a gap before and after it. */
   static Barred around(Limit gap, When event, WorkingCalendar calendar) {
     LocalDate first = new AtLeastBefore(gap).latestFirst(event.day(), calendar);
     return new Around(gap, event, first, gap.from(event, calendar).day());
   }
 
-  /** From some time before an event until some time after it. */
+  /** A range around an event. */
   record Around(Limit gap, When event, LocalDate first, LocalDate last) implements Barred {
     @Override
     public boolean holds(LocalDate day) {
@@ -55,7 +54,7 @@ public sealed interface Barred
     }
   }
 
-  /** From one day until another, once. */
+  /** A one-off date range. */
   record Once(LocalDate first, LocalDate last) implements Barred {
     @Override
     public boolean holds(LocalDate day) {
@@ -73,7 +72,7 @@ public sealed interface Barred
     }
   }
 
-  /** So near to the day of an event, in its own year and each year after. */
+  /** A range around an event and around each of its anniversaries. */
   record Yearly(Limit gap, When event, WorkingCalendar calendar) implements Barred {
     @Override
     public boolean holds(LocalDate day) {
@@ -104,9 +103,9 @@ public sealed interface Barred
   }
 
   /**
-   * On some days of the week, or on all on which nobody works.
+   * Certain days of the week, or all non-working days.
    *
-   * @param days empty: those on which nobody works by this calendar
+   * @param days empty means the calendar's non-working days
    */
   record OfTheWeek(Set<DayOfWeek> days, WorkingCalendar calendar) implements Barred {
     public OfTheWeek {
@@ -135,7 +134,10 @@ public sealed interface Barred
       return said(days);
     }
 
-    /** "on a Friday or a Saturday", "on a day on which nobody works". */
+    /**
+     * Describes the days: "on a Friday or a Saturday", or the phrase for non-working days if the
+     * set is empty.
+     */
     public static String said(Set<DayOfWeek> days) {
       return days.isEmpty()
           ? "on a day on which nobody works"
@@ -147,7 +149,7 @@ public sealed interface Barred
     }
   }
 
-  /** From one day of the year until another, each year; it may run over the turn of the year. */
+  /** An annual date range, which may span the new year. */
   record EachYear(MonthDay first, MonthDay last) implements Barred {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM", Locale.UK);
 

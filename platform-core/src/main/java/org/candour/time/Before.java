@@ -3,8 +3,8 @@ package org.candour.time;
 import java.time.LocalDate;
 
 /**
- * A limit counted back: the last day from which at least so long remains until an event that is
- * still to come. Hours are not counted back.
+ * A limit counted backwards: the last day that leaves at least this gap before a future event. Not
+ * supported for hours.
  */
 public record Before(Limit gap) implements Limit {
 

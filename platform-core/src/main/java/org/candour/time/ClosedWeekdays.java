@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The weekdays that are not worked, with their names, in order of date. It never changes, so a
- * calendar that is made of another takes it over as it is: that happens for every date of a case.
+ * An immutable map of non-working weekdays to their names, in date order. Derived calendars share
+ * it without copying, which matters because one is derived for every date of a case.
  */
 final class ClosedWeekdays extends AbstractMap<LocalDate, String> {
   private final NavigableMap<LocalDate, String> inOrder;
@@ -43,7 +43,7 @@ final class ClosedWeekdays extends AbstractMap<LocalDate, String> {
         });
   }
 
-  /** From one day until another, the second not included. */
+  /** Returns the closed weekdays in a range with an exclusive end. */
   List<Skipped> between(LocalDate from, LocalDate until) {
     List<Skipped> all = new ArrayList<>();
     if (from.isBefore(until)) {

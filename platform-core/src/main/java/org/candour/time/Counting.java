@@ -1,8 +1,9 @@
 package org.candour.time;
 
 /**
- * Which number the day of receipt has when working days are counted. Partnerships differ, and where
- * a document does not say, the reading taken is a setting for the partnership to confirm.
+ * Whether the day of receipt is day 0 or day 1 when counting working days. Partnerships differ;
+ * where the source document is silent, the interpretation is a setting for the partnership to
+ * confirm.
  */
 public enum Counting {
   /** The first day counted is the next working day after the day of receipt. */

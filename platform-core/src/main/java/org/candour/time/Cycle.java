@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.time.Month;
 
 /**
- * Periods of the calendar that follow on each other: months, quarters, half years, years.
+ * Consecutive calendar periods: months, quarters, half years or years.
  *
- * @param months how many months each has; a year is a whole number of them
- * @param begins the month with which one of them begins
+ * @param months the length of a period, which must divide 12
+ * @param begins the first month of any one period
  */
 public record Cycle(int months, Month begins) {
   private static final int YEAR = 12;
@@ -18,19 +18,18 @@ public record Cycle(int months, Month begins) {
     }
   }
 
-  /** The period that a day lies in. */
+  /** Returns the period containing a day. */
   public Span of(LocalDate day) {
     int past = Math.floorMod(day.getMonthValue() - begins.getValue(), months);
     return span(day.withDayOfMonth(1).minusMonths(past));
   }
 
-  /** The first period that begins on a day or after it. */
+  /** Returns the first period that starts on or after a day. */
   public Span onOrAfter(LocalDate day) {
     Span here = of(day);
     return here.first().equals(day) ? here : next(here);
   }
 
-  /** The period after one. */
   public Span next(Span span) {
     return span(span.last().plusDays(1));
   }
@@ -39,14 +38,13 @@ public record Cycle(int months, Month begins) {
     return new Span(first, first.plusMonths(months).minusDays(1));
   }
 
-  /** One period, both ends included. */
+  /** One period, inclusive at both ends. */
   public record Span(LocalDate first, LocalDate last) {
-    /** Whether a day lies in it. */
     public boolean holds(LocalDate day) {
       return !day.isBefore(first) && !day.isAfter(last);
     }
 
-    /** From 1 April 2026 to 31 March 2027. */
+    /** Formats the period: from 1 April 2026 to 31 March 2027. */
     public String words() {
       return "from " + Civil.words(first) + " to " + Civil.words(last);
     }

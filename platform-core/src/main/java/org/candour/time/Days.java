@@ -1,8 +1,8 @@
 package org.candour.time;
 
 /**
- * Calendar days, weekends and bank holidays included; the first day counted is the day after the
- * anchor's.
+ * A limit in calendar days, including weekends and bank holidays. Counting starts on the day after
+ * the anchor.
  */
 public record Days(int count) implements Limit {
 

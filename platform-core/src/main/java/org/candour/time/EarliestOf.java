@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Several limits on one thing, of which the earliest governs; of two that end together, the one
- * named first. It takes at least one.
+ * One or more deadlines for the same task, of which the earliest applies. In a tie, the first
+ * listed applies.
  */
 public record EarliestOf(List<Reckoning> reckonings) {
 
@@ -17,18 +17,18 @@ public record EarliestOf(List<Reckoning> reckonings) {
     }
   }
 
-  /** The limit that has to be kept. */
+  /** Returns the deadline that applies. */
   public Reckoning governs() {
     return reckonings.stream().min(Comparator.comparing(Reckoning::tooLateFrom)).orElseThrow();
   }
 
-  /** The limits that end later, or together with it. */
+  /** Returns the remaining deadlines. */
   public List<Reckoning> others() {
     Reckoning governs = governs();
     return reckonings.stream().filter(one -> !one.equals(governs)).toList();
   }
 
-  /** The limit that governs, and beside it the others. */
+  /** Explains the deadline that applies and lists the others. */
   public String words() {
     List<Reckoning> others = others();
     if (others.isEmpty()) {

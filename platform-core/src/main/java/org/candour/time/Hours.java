@@ -6,12 +6,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Hours of the clock, weekends and nights included. They are real hours: across a change of the
- * clocks 24 hours are not the same time of the next day. A thing done at exactly the last moment is
- * in time.
+ * A limit in elapsed hours, including nights and weekends. Across a clock change, 24 hours do not
+ * end at the same local time. An action at exactly the last moment is in time.
  *
- * <p>From an anchor known only to a day they count from that day's start, the reading that asks for
- * the most haste, and the reckoning is marked assumed.
+ * <p>If only the anchor's date is known, counting starts at the beginning of that day (the
+ * strictest interpretation) and the calculation is marked as assumed.
  */
 public record Hours(int count) implements Limit {
 
@@ -22,8 +21,8 @@ public record Hours(int count) implements Limit {
   @Override
   public Reckoning from(When anchor, WorkingCalendar calendar) {
     Instant full = anchor.start().plus(Duration.ofHours(count));
-    // A day has no moment of its own to spare: counted from a day's start, the hours end where the
-    // next begins.
+    // Counted from the start of a day, the end is exclusive, so 24 hours end exactly where the next
+    // day begins.
     Instant tooLate = anchor.dayOnly() ? full : full.plus(1, ChronoUnit.MICROS);
     Instant last = tooLate.minus(1, ChronoUnit.MICROS);
     return new Reckoning(

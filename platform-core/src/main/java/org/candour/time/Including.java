@@ -3,8 +3,8 @@ package org.candour.time;
 import java.time.LocalDate;
 
 /**
- * A period that the day it is counted from belongs to: one month from and including 10 March ends
- * on 9 April. Hours have no such day.
+ * A limit that includes its starting day: one month from and including 10 March ends on 9 April.
+ * Not supported for hours.
  */
 public record Including(Limit of) implements Limit {
 

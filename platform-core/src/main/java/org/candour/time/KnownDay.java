@@ -5,8 +5,8 @@ import java.time.YearMonth;
 import java.util.Optional;
 
 /**
- * A day as far as it is known: it is one of those from the first to the last, both included. Of a
- * whole date they are the same.
+ * A date that may be only partly known, as an inclusive range of possible days. For an exact date
+ * the two ends are equal.
  */
 public record KnownDay(LocalDate first, LocalDate last) {
 
@@ -16,23 +16,22 @@ public record KnownDay(LocalDate first, LocalDate last) {
     }
   }
 
-  /** A whole date. */
+  /** Creates an exact date. */
   public static KnownDay of(LocalDate day) {
     return new KnownDay(day, day);
   }
 
-  /** Some day of this year, or of this month of it. */
+  /** Creates a date known only to the year or month. */
   public static KnownDay in(int year, Optional<Integer> month) {
     LocalDate first = LocalDate.of(year, month.orElse(1), 1);
     return new KnownDay(first, YearMonth.of(year, month.orElse(12)).atEndOfMonth());
   }
 
-  /** Whether it is known to the day. */
   public boolean whole() {
     return first.equals(last);
   }
 
-  /** Whether it is before the other one, whichever days the two were. */
+  /** Returns whether every possible day is before every possible day of the other date. */
   public boolean isBefore(KnownDay other) {
     return last.isBefore(other.first);
   }

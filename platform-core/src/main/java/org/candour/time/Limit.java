@@ -1,9 +1,8 @@
 package org.candour.time;
 
 /**
- * An amount of time that a rule allows or asks to pass: hours, working days, days, weeks or months.
- * It is counted from when something really happened; only a limit that a rule counts from a plan is
- * counted from when something is planned.
+ * A length of time that a rule allows or requires, in hours, working days, days, weeks or months.
+ * It is counted from the actual event, unless the rule specifies a planned date.
  */
 public sealed interface Limit
     permits Hours,
@@ -17,44 +16,44 @@ public sealed interface Limit
         Including,
         UntilTime {
 
-  /** The most of any unit that a limit may ask for. */
+  /** The maximum count of any unit. */
   int MOST = 10_000;
 
-  /** What the limit comes to, counted from an anchor by a calendar. */
+  /** Calculates the deadline from an anchor, using a working calendar. */
   Reckoning from(When anchor, WorkingCalendar calendar);
 
-  /** The amount in words: 15 working days. */
+  /** Describes the amount: 15 working days. */
   String words();
 
-  /** How a reckoning of this limit was counted, in words: 6 months after 31 August 2026. */
+  /** Explains how a deadline was calculated: 6 months after 31 August 2026. */
   default String how(Reckoning reckoning) {
     return words() + " after " + Civil.words(reckoning.anchor().day());
   }
 
-  /** The amount and the event it is counted from, in words: 6 months after the referral. */
+  /** Describes the amount relative to an event: 6 months after the referral. */
   default String since(String event) {
     return words() + " after " + event;
   }
 
-  /** Whether it ends at a moment of the clock and not at the end of a day. */
+  /** Returns whether it ends at a time of day rather than at the end of a day. */
   default boolean toTheMoment() {
     return false;
   }
 
   /**
-   * This limit as time added after a day that is itself already counted: no convention may count
-   * that day twice, or an extension would come out a day short.
+   * Returns this limit for use as an extension. The starting day has already been counted, and
+   * counting it again would make the extension a day short.
    */
   default Limit further() {
     return this;
   }
 
-  /** Time added to this limit, counted by what counts in this one. */
+  /** Adapts an extension to count days in the same way as this limit. */
   default Limit more(Limit further) {
     return further;
   }
 
-  /** The same as if the days on which the office is closed did not count in it. */
+  /** Returns the equivalent limit in which office closures do not count as working days. */
   default Limit byTheOffice() {
     return this;
   }

@@ -2,7 +2,7 @@ package org.candour.time;
 
 import java.util.List;
 
-/** Several things in one sentence: a, b and c. */
+/** Joins items as "a, b and c". */
 final class Listing {
 
   private Listing() {}

@@ -3,10 +3,11 @@ package org.candour.time;
 import java.time.LocalDate;
 
 /**
- * Calendar months, with or without half a month more. A month that has no such day ends on its
- * last: six months after 31 August is 28 February. Half a month is 15 days, added after that.
+ * A limit in calendar months, optionally plus half a month. If the target month has no such day, it
+ * ends on the last: six months after 31 August is 28 February. Half a month is 15 days, added
+ * afterwards.
  *
- * @param andAHalf whether half a month is added to the count
+ * @param andAHalf whether half a month is added
  */
 public record Months(int count, boolean andAHalf) implements Limit {
 

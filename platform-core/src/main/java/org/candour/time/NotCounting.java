@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Days, weeks or working days that pass over whole months, in which no day counts. Hours and months
- * cannot leave a month out.
+ * A limit in days, weeks or working days that skips whole months. Not supported for hours or
+ * months.
  */
 public record NotCounting(Limit of, Set<Month> months) implements Limit {
   private static final int WEEK = 7;
@@ -22,7 +22,7 @@ public record NotCounting(Limit of, Set<Month> months) implements Limit {
     }
   }
 
-  /** Whether such a limit counts days, so that some of them can be left out. */
+  /** Returns whether the limit counts days, so that months can be skipped. */
   public static boolean mayLeaveOut(Limit limit) {
     return limit instanceof Days
         || limit instanceof Weeks

@@ -1,8 +1,8 @@
 package org.candour.time;
 
 /**
- * Working days of a limit that others set than the partnership, such as a law: the days on which it
- * closes its office count all the same. Bank holidays do not.
+ * A working-day limit set externally, for example by law, so the partnership's office closures
+ * still count as working days. Bank holidays do not.
  */
 public record OfficeDaysCount(Limit of) implements Limit {
   private static final String SAYS = " (counting days on which the office is closed)";
@@ -18,7 +18,7 @@ public record OfficeDaysCount(Limit of) implements Limit {
     return limit.words().replace(SAYS, "");
   }
 
-  /** Whether a limit passes over days that are not worked. */
+  /** Returns whether a limit skips non-working days. */
   public static boolean inWorkingDays(Limit limit) {
     return limit instanceof WorkingDays
         || (limit instanceof NotCounting its && its.of() instanceof WorkingDays);
@@ -53,7 +53,7 @@ public record OfficeDaysCount(Limit of) implements Limit {
     return of.how(reckoning.by(reckoning.calendar().withOfficeOpen())) + SAYS;
   }
 
-  /** More time is counted in the same way. */
+  /** Counts extensions in the same way. */
   @Override
   public Limit more(Limit further) {
     return inWorkingDays(further) ? new OfficeDaysCount(further) : further;

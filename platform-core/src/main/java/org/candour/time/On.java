@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 
-/** A day in London, the hour unknown. */
+/** A date in London with no known time. */
 public record On(LocalDate day) implements When {
 
   public On {

@@ -6,17 +6,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * What a limit came to, and how: counted from what, by which convention and calendar, past which
- * days.
+ * A calculated deadline with its workings: the anchor, convention, calendar and skipped days.
  *
- * @param day the day in London on which the limit ends
- * @param tooLateFrom the first instant that is late, in UTC to the microsecond. For days this is
- *     the start of the day after; for hours from a moment, one microsecond past the full hours,
- *     since a thing done at exactly that moment is in time. To show a limit use {@link
- *     #lastMoment()}
- * @param skipped the weekdays passed over (bank holidays and closures), without the weekends
- * @param provisional whether working days were counted past the last published bank holiday
- * @param assumed whether hours were counted from the start of a day because the hour is not known
+ * @param day the date in London on which the limit ends
+ * @param tooLateFrom the first late instant, in UTC to the microsecond. For days it is the start of
+ *     the next day; for hours from an exact time it is one microsecond past the full hours, since
+ *     that exact moment is in time. For display use {@link #lastMoment()}
+ * @param skipped the weekdays skipped (bank holidays and closures), excluding weekends
+ * @param provisional whether working days were counted beyond the last published bank holiday
+ * @param assumed whether hours were counted from the start of a day because the time is unknown
  */
 public record Reckoning(
     When anchor,
@@ -32,40 +30,39 @@ public record Reckoning(
     skipped = List.copyOf(skipped);
   }
 
-  /** A limit that ends on a day whatever days are worked. */
+  /** Creates a deadline that ends on a day regardless of working days. */
   static Reckoning endingOn(LocalDate day, When anchor, Limit limit, WorkingCalendar calendar) {
     return new Reckoning(anchor, limit, day, Civil.endOf(day), List.of(), false, false, calendar);
   }
 
-  /** Whether an instant is too late. */
   public boolean late(Instant instant) {
     return !instant.isBefore(tooLateFrom);
   }
 
-  /** Whether a thing is too late. One known only to a day is late when all of that day is. */
+  /** Returns whether an event is late. One with only a date is late if the whole day is. */
   public boolean late(When when) {
     return late(when.start());
   }
 
-  /** The last instant that is in time. */
+  /** Returns the last instant that is in time. */
   public Instant lastMoment() {
     return tooLateFrom.minus(1, ChronoUnit.MICROS);
   }
 
-  /** The first instant at which the limit has been reached, for rules that say "not before". */
+  /** Returns the first instant at which the limit is reached, for "not before" rules. */
   public Instant reached() {
     return limit.toTheMoment() ? lastMoment() : Civil.startOf(day);
   }
 
   /**
-   * Whether a thing comes before the limit is reached. One known only to a day does when all of
-   * that day does.
+   * Returns whether an event is before the limit is reached. One with only a date is early if the
+   * whole day is.
    */
   public boolean tooEarly(When when) {
     return when.last().isBefore(reached());
   }
 
-  /** More time, counted on from where this limit ends; what was provisional or assumed stays so. */
+  /** Extends the deadline from its current end. The provisional and assumed flags carry over. */
   public Reckoning extendedBy(Limit more) {
     When end = limit.toTheMoment() ? new At(lastMoment()) : new On(day);
     Reckoning next = limit.more(more.further()).from(end, calendar);
@@ -80,17 +77,17 @@ public record Reckoning(
         calendar);
   }
 
-  /** The same as told by another calendar. */
+  /** Returns a copy with another calendar, without recalculating. */
   Reckoning by(WorkingCalendar other) {
     return new Reckoning(anchor, limit, day, tooLateFrom, skipped, provisional, assumed, other);
   }
 
-  /** The date and how it was reached, for a person who has to rely on it. */
+  /** Returns the deadline and an explanation of how it was calculated. */
   public String words() {
     return date() + ": " + limit.how(this) + unsure();
   }
 
-  /** The date alone, with the time of day where the limit has one. */
+  /** Formats the deadline, with the time of day if it has one. */
   public String date() {
     return limit.toTheMoment() ? Civil.words(lastMoment()) : Civil.words(day);
   }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How often a thing is to be done again: days, weeks or months that follow on each other.
+ * How often a task recurs, in days, weeks or months.
  *
- * @param fromTheLast whether each time is counted from when it was last done; otherwise the times
- *     are fixed, all counted from the first event
+ * @param fromTheLast whether each period runs from the last completion; otherwise the schedule is
+ *     fixed from the first event
  */
 public record Recurrence(Limit period, boolean fromTheLast) {
   private static final int FEWEST_ROUNDS = 10;
@@ -19,7 +19,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
     }
   }
 
-  /** Whether a limit can come round again and again. */
+  /** Returns whether a limit can be used as a recurrence period. */
   public static boolean mayRepeat(Limit period) {
     return (period instanceof Days days && fits(days.count()))
         || (period instanceof Weeks weeks && fits(weeks.count()))
@@ -31,28 +31,28 @@ public record Recurrence(Limit period, boolean fromTheLast) {
   }
 
   /**
-   * What is due, missed and next.
+   * The missed, current and next deadlines.
    *
-   * @param missed the times that passed without it, oldest first
-   * @param due the time that it is to be done by now; empty when it has been done for this time
-   * @param next the time after
+   * @param missed the deadlines that were missed, oldest first
+   * @param due the current deadline; empty if the task is done for this period
+   * @param next the following deadline
    */
   public record Rounds(List<Reckoning> missed, Optional<Reckoning> due, Reckoning next) {
     public Rounds {
       missed = List.copyOf(missed);
     }
 
-    /** The time that it is to be done by: this one, or the next when this one is done. */
+    /** Returns the current deadline, or the next one if this period is done. */
     public Reckoning soonest() {
       return due.orElse(next);
     }
   }
 
   /**
-   * How the rounds stand on a day.
+   * Calculates the deadlines as of a day.
    *
-   * @param first what they are counted from
-   * @param done when it was done, in any order
+   * @param first the start of the schedule
+   * @param done the completion times, in any order
    */
   public Rounds on(When today, When first, List<When> done, WorkingCalendar calendar) {
     return fromTheLast ? rolling(first, done, calendar) : fixed(today, first, done, calendar);
@@ -89,7 +89,9 @@ public record Recurrence(Limit period, boolean fromTheLast) {
         .anyMatch(when -> !when.last().isBefore(begins.start()) && !ends.late(when));
   }
 
-  /** A limit has a most, and the last two rounds have to be reckoned too. */
+  /**
+   * Returns the most periods that fit within a limit's maximum, leaving room to calculate two more.
+   */
   private int most() {
     return Limit.MOST / count() - 2;
   }
@@ -101,7 +103,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
     return period instanceof Weeks weeks ? weeks.count() : ((Months) period).count();
   }
 
-  /** So many periods at once, so that the 31st stays the 31st after a shorter month. */
+  /** Multiplies the period in one step, so that the 31st stays the 31st after a shorter month. */
   private Limit times(int rounds) {
     int all = count() * rounds;
     if (period instanceof Days) {
@@ -110,7 +112,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
     return period instanceof Weeks ? new Weeks(all) : new Months(all, false);
   }
 
-  /** Every 3 months, or every 3 months from when it was last done. */
+  /** Describes the recurrence: every 3 months, or every 3 months from when it was last done. */
   public String words() {
     String one = period.words();
     String every = "every " + (one.startsWith("1 ") ? one.substring(2) : one);

@@ -2,10 +2,13 @@ package org.candour.time;
 
 import java.time.LocalDate;
 
-/** A weekday that was not counted, and why: "Good Friday", or a partnership's own closure. */
+/**
+ * A weekday that was not counted, with the reason: a bank holiday such as "Good Friday", or an
+ * office closure.
+ */
 public record Skipped(LocalDate day, String why) {
 
-  /** 3 April 2026 (Good Friday). */
+  /** Formats it as: 3 April 2026 (Good Friday). */
   public String words() {
     return Civil.words(day) + " (" + why + ")";
   }

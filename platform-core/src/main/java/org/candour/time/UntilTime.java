@@ -5,7 +5,7 @@ import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A limit that ends on its last day at a time of the clock. What is done at that time is in time.
+ * A limit that ends at a time of day on its last day. An action at exactly that time is in time.
  */
 public record UntilTime(Limit of, LocalTime time) implements Limit {
 

@@ -1,6 +1,9 @@
 package org.candour.time;
 
-/** Weeks of seven days: the limit ends on the anchor's own day of the week, worked or not. */
+/**
+ * A limit in seven-day weeks. It ends on the anchor's day of the week, even if that is a
+ * non-working day.
+ */
 public record Weeks(int count) implements Limit {
 
   public Weeks {

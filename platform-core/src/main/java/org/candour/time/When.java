@@ -5,47 +5,48 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * When a thing happened or is to happen: at a moment, or on a day whose hour nobody knows.
+ * The time of a past or planned event: either an exact instant or a date with no known time.
  *
- * <p>Years before 1900 and after 2999 are refused, so that a slip of the keyboard never becomes a
+ * <p>Years before 1900 and after 2999 are rejected, so that a typing error cannot become a
  * deadline.
  */
 public sealed interface When permits At, On {
 
-  /** The first and the last year that can be meant. */
+  /** The range of supported years. */
   int FIRST_YEAR = 1900;
 
   int LAST_YEAR = 2999;
 
   /**
-   * The last year that a person may give. What a limit is counted to from there, by the longest
-   * limit there can be, is still a date that can be meant.
+   * The latest year that a user may enter. Adding the longest possible limit to it still gives a
+   * supported date.
    */
   int LAST_GIVEN = 2150;
 
-  /** Whether a person may give this year. */
+  /** Returns whether a user may enter this year. */
   static boolean mayBeGiven(int year) {
     return year >= FIRST_YEAR && year <= LAST_GIVEN;
   }
 
-  /** The day in London. */
+  /** Returns the date in London. */
   LocalDate day();
 
-  /** The earliest instant it can have been. */
+  /** Returns the earliest possible instant. */
   Instant start();
 
   /**
-   * The latest instant it can have been: the same as {@link #start()} unless only the day is known.
+   * Returns the latest possible instant, which equals {@link #start()} unless only the date is
+   * known.
    */
   Instant last();
 
-  /** Whether only the day is known. */
+  /** Returns whether only the date is known. */
   boolean dayOnly();
 
-  /** In words, to the precision known. */
+  /** Formats it to the known precision. */
   String words();
 
-  /** The same with why nobody works on its day, if nobody does. */
+  /** Formats it, adding the reason if the day is not a working day. */
   default String words(Optional<String> closed) {
     return words() + closed.map(why -> ", not a working day: " + why).orElse("");
   }

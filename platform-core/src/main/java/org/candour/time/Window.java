@@ -4,9 +4,8 @@ import java.time.LocalDate;
 import java.util.Map;
 
 /**
- * A time that is neither too early nor too late: from where one limit is reached until where
- * another ends, both days included. One that closes before it opens, counted from an ordinary
- * Monday, is refused.
+ * A period from when one limit is reached until another ends, inclusive. A window that closes
+ * before it opens, counted from an ordinary Monday, is rejected.
  */
 public record Window(Limit opens, Limit closes) {
 
@@ -22,7 +21,7 @@ public record Window(Limit opens, Limit closes) {
     }
   }
 
-  /** Both ends counted from the same anchor. */
+  /** Calculates both ends from the same anchor. */
   public WindowReckoning from(When anchor, WorkingCalendar calendar) {
     return new WindowReckoning(opens.from(anchor, calendar), closes.from(anchor, calendar));
   }

@@ -1,6 +1,6 @@
 package org.candour.time;
 
-/** The two ends of a window, each with how it was counted. */
+/** The calculated opening and closing of a time window. */
 public record WindowReckoning(Reckoning opens, Reckoning closes) {
 
   public boolean tooEarly(When when) {
@@ -11,7 +11,7 @@ public record WindowReckoning(Reckoning opens, Reckoning closes) {
     return closes.late(when);
   }
 
-  /** Whether a thing is neither too early nor too late. */
+  /** Returns whether an event is neither too early nor too late. */
   public boolean holds(When when) {
     return !tooEarly(when) && !late(when);
   }

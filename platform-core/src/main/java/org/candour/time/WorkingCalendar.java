@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The days a partnership works: Monday to Friday, without the closures. It knows the bank holidays
- * only up to {@code knownUntil}; counting past that day yields a provisional date, never an error.
+ * A partnership's working days: Monday to Friday, excluding closures. Bank holidays are known only
+ * up to {@code knownUntil}; counting beyond it gives a provisional date, never an error.
  *
- * @param closures weekdays not worked, with the name of the closure, in order of date; an entry for
- *     a Saturday or Sunday is dropped, since it closes nothing
- * @param knownUntil the last day for which the bank holidays have been published
- * @param office those of the closures that are the partnership's own, and no bank holidays
- * @param meetings the days on which bodies meet, by body, as far as something is counted from them
+ * @param closures the non-working weekdays with their names, in date order; weekend entries are
+ *     dropped
+ * @param knownUntil the last day for which bank holidays are published
+ * @param office the closures that are the partnership's own rather than bank holidays
+ * @param meetings the meeting dates of the bodies that deadlines are counted from, by body
  */
 public record WorkingCalendar(
     String name,
@@ -37,18 +37,18 @@ public record WorkingCalendar(
     meetings = Map.copyOf(meetings);
   }
 
-  /** A calendar of working days alone. */
+  /** Creates a calendar with no office closures or meetings. */
   public WorkingCalendar(
       String name, int version, Map<LocalDate, String> closures, LocalDate knownUntil) {
     this(name, version, closures, knownUntil, Set.of(), Map.of());
   }
 
-  /** The same with the days on which bodies meet. */
+  /** Returns a copy with these meeting dates. */
   public WorkingCalendar meeting(Map<String, List<LocalDate>> days) {
     return new WorkingCalendar(name, version, closures, knownUntil, office, days);
   }
 
-  /** The same as if the partnership closed its office on no day. */
+  /** Returns a copy without the office closures. */
   public WorkingCalendar withOfficeOpen() {
     if (office.isEmpty()) {
       return this;
@@ -57,26 +57,27 @@ public record WorkingCalendar(
     return new WorkingCalendar(name, version, others, knownUntil, Set.of(), meetings);
   }
 
-  /** The first day from this one on, it included, on which a body meets. */
+  /** Returns the body's first meeting on or after this day. */
   public Optional<LocalDate> nextMeeting(String body, LocalDate from) {
     return meetings.getOrDefault(body, List.of()).stream()
         .filter(day -> !day.isBefore(from))
         .min(Comparator.naturalOrder());
   }
 
-  /** Whether work is done on a day. */
   public boolean works(LocalDate day) {
     return !weekend(day) && !closures.containsKey(day);
   }
 
-  /** Why no work is done on a day: it is a Saturday, or Christmas Day; empty where it is worked. */
+  /**
+   * Returns why a day is not a working day, such as Saturday or Christmas Day; empty if it is one.
+   */
   public Optional<String> closed(LocalDate day) {
     return weekend(day)
         ? Optional.of(day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK))
         : Optional.ofNullable(closures.get(day));
   }
 
-  /** The day itself when it is worked, else the next that is. */
+  /** Returns the first working day on or after this day. */
   public LocalDate onOrAfter(LocalDate day) {
     LocalDate found = day;
     while (!works(found)) {
@@ -85,7 +86,7 @@ public record WorkingCalendar(
     return found;
   }
 
-  /** The {@code count}-th working day after a day; the day itself for none. */
+  /** Returns the {@code count}-th working day after a day, or the day itself for zero. */
   public LocalDate after(LocalDate day, int count) {
     LocalDate found = day;
     for (int counted = 0; counted < count; counted++) {
@@ -94,14 +95,14 @@ public record WorkingCalendar(
     return found;
   }
 
-  /** The closures from one day until another, the second not included, in order of date. */
+  /** Returns the closures in a range with an exclusive end, in date order. */
   public List<Skipped> closedBetween(LocalDate from, LocalDate until) {
     return ClosedWeekdays.of(closures).between(from, until);
   }
 
   /**
-   * This calendar with a partnership's own closure days as well, under its own name and version.
-   * Where a day is closed already, the name it has stays.
+   * Returns a copy with a partnership's closures added, under a new name and version. A day that is
+   * already closed keeps its name.
    */
   public WorkingCalendar alsoClosed(String itsName, int itsVersion, Map<LocalDate, String> days) {
     Map<LocalDate, String> all = new TreeMap<>(days);
@@ -112,18 +113,20 @@ public record WorkingCalendar(
     return new WorkingCalendar(itsName, itsVersion, all, knownUntil, own, meetings);
   }
 
-  /** Whether it is a Saturday or Sunday. */
   public static boolean weekend(LocalDate day) {
     return day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) > 0;
   }
 
-  /** Whether a Saturday or Sunday lies from one day until another, the second not included. */
+  /** Returns whether a range with an exclusive end contains a Saturday or Sunday. */
   static boolean weekendBetween(LocalDate from, LocalDate until) {
     LocalDate first = weekend(from) ? from : from.with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
     return first.isBefore(until);
   }
 
-  /** By which a case says what it was reckoned by, so that it changes with what is counted from. */
+  /**
+   * Returns the identifier stored with a case's calculated deadlines. It changes when the version
+   * or the meeting dates do.
+   */
   @Override
   public String toString() {
     String days = meetings.isEmpty() ? "" : " " + Integer.toHexString(meetings.hashCode());

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Working days by a partnership's calendar. Under {@link Counting#RECEIPT_IS_DAY_0} the limit is
- * the count-th working day after the anchor's day. Under {@link Counting#RECEIPT_IS_DAY_1} the
- * anchor's day, or the next working day, is itself the first.
+ * A limit in working days of a partnership's calendar. With {@link Counting#RECEIPT_IS_DAY_0} it
+ * ends on the count-th working day after the anchor. With {@link Counting#RECEIPT_IS_DAY_1} the
+ * anchor's day, or the next working day, is day 1.
  *
- * <p>The only limit that can be provisional: the others do not ask which days are worked.
+ * <p>Only working-day limits can be provisional, since the others do not depend on the calendar.
  */
 public record WorkingDays(int count, Counting counting) implements Limit {
 
@@ -86,7 +86,7 @@ public record WorkingDays(int count, Counting counting) implements Limit {
     return notCounting(firstThatMayCount(reckoning.anchor()), reckoning.day(), reckoning.skipped());
   }
 
-  /** The days passed over from one day until another, in words. */
+  /** Describes the days skipped in a range. */
   static String notCounting(LocalDate from, LocalDate until, List<Skipped> skipped) {
     List<String> left = new ArrayList<>();
     if (WorkingCalendar.weekendBetween(from, until)) {

@@ -3,7 +3,7 @@ package org.candour.time;
 import java.time.Instant;
 import java.time.LocalDate;
 
-/** The years a date may lie in, from {@link When#FIRST_YEAR} to {@link When#LAST_YEAR}. */
+/** Validates that a date is between {@link When#FIRST_YEAR} and {@link When#LAST_YEAR}. */
 final class Years {
 
   private static final LocalDate FIRST = LocalDate.of(When.FIRST_YEAR, 1, 1);

@@ -1,8 +1,8 @@
 /**
- * Days, clocks and limits: what a time limit is, how it is counted, and what it comes to in words.
+ * Dates, calendars and time limits: how deadlines are defined, calculated and explained.
  *
- * <p>May import {@code java.*}, JSpecify and {@code org.candour.rule}. Holds no clock: every moment
- * is an argument.
+ * <p>May depend on the JDK, JSpecify and the domain's rule types. It has no clock: the current time
+ * is always an argument.
  */
 @NullMarked
 package org.candour.time;

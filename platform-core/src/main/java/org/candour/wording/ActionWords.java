@@ -20,9 +20,9 @@ import org.candour.journal.Happening.Recommended;
 import org.candour.time.Civil;
 
 /**
- * What entries about recommendations and actions say.
+ * Describes entries about recommendations and actions.
  *
- * @param steps what a step of a review is called
+ * @param steps maps a review and step id to the step's name
  */
 record ActionWords(Framework framework, BinaryOperator<String> steps) {
 
@@ -95,7 +95,7 @@ record ActionWords(Framework framework, BinaryOperator<String> steps) {
     };
   }
 
-  /** The number in an id: "action-3" is 3. */
+  /** Extracts the number from an id: "action-3" gives 3. */
   static String number(String id) {
     return id.substring(id.lastIndexOf('-') + 1);
   }

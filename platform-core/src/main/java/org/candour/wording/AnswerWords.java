@@ -5,12 +5,12 @@ import org.candour.form.Field;
 import org.candour.form.FieldKind;
 
 /**
- * A question of an entry and its answer.
+ * An entry's question and answer, formatted for display.
  *
- * @param chronology whether the answer is a chronology, of which the words tell only how long it is
+ * @param chronology whether the answer is a chronology, in which case the text is only a summary
  */
 public record AnswerWords(String label, String answer, boolean chronology) {
-  /** An answer that is said whole. */
+  /** Creates an answer that is shown in full. */
   AnswerWords(String label, String answer) {
     this(label, answer, false);
   }

@@ -65,12 +65,15 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** What each kind of entry of a case says. */
+/** Describes each kind of event in a case's journal. */
 final class CaseEntryKinds {
   private final Framework framework;
   private final Assessment assessment;
 
-  /** The version that judged the entry, by which it is said; empty: the case as it stands. */
+  /**
+   * The framework version the entry was validated against, whose names are used; if empty, the
+   * case's current version is used.
+   */
   private final Optional<Framework> judged;
 
   private final Function<PersonId, String> people;
@@ -274,7 +277,7 @@ final class CaseEntryKinds {
     return people.apply(person);
   }
 
-  /** By the framework in force when it was declared, else by the newest at hand. */
+  /** Quotes the declarations from the framework, skipping any that it no longer has. */
   private String[] declared(DeclarationsMade it) {
     return it.declarations().stream()
         .sorted()
@@ -289,7 +292,7 @@ final class CaseEntryKinds {
         "Referred: " + type(it), "By " + FrameworkNames.agency(framework, it.agency()) + ".");
   }
 
-  /** What began, or was to begin. */
+  /** Returns the name of the review type that was referred, whether or not it began. */
   private String type(ReviewOpened it) {
     return review(it.review())
         .map(ReviewStanding::type)
@@ -382,7 +385,10 @@ final class CaseEntryKinds {
         .toList();
   }
 
-  /** Who it came to, as far as that can be told now, and the meeting that let it go up. */
+  /**
+   * Describes the new level's owner, if that can be determined now, and the meeting that escalated
+   * it.
+   */
   private List<String> came(DisagreementEscalated it) {
     return Stream.concat(cameTo(it).stream(), sitting(it.sitting()).stream()).toList();
   }
@@ -427,7 +433,7 @@ final class CaseEntryKinds {
     return it.votes().isEmpty() ? "" : counted(it.votes()) + ".";
   }
 
-  /** How votes came out. */
+  /** Summarises the votes. */
   static String counted(List<Vote> votes) {
     long aye = votes.stream().filter(v -> v.ballot() == Ballot.AYE).count();
     long no = votes.stream().filter(v -> v.ballot() == Ballot.NO).count();
@@ -440,7 +446,10 @@ final class CaseEntryKinds {
         .toArray(String[]::new);
   }
 
-  /** Many entries have a reason, also where a framework asks for something by that id. */
+  /**
+   * Labels an erased field. The reason field keeps its built-in label, even if the framework has a
+   * question with that id.
+   */
   private String erased(String field) {
     return field.equals(Happening.OfRecord.REASON)
         ? FrameworkNames.own(field)
@@ -470,7 +479,7 @@ final class CaseEntryKinds {
     return theStep(review, step).map(Step::name).orElse(step);
   }
 
-  /** The label of an option, outcome or answer. */
+  /** Returns the label of an option, outcome or answer. */
   String choice(String review, String step, String id) {
     return theStep(review, step).flatMap(s -> label(s, id)).orElse(id);
   }

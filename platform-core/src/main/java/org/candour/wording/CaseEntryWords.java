@@ -22,11 +22,12 @@ import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PersonId;
 
 /**
- * Says the entries of a case in the words of its framework.
+ * Describes a case's entries in its framework's terms.
  *
- * @param frameworks every version, since an entry is said by the one that judged it
- * @param history all entries that are shown, since later ones correct earlier ones
- * @param people what somebody is called where this is read
+ * @param frameworks all versions, since each entry is described by the version it was validated
+ *     against
+ * @param history all visible entries, since later ones correct earlier ones
+ * @param people maps a person to the name shown to this reader
  */
 public record CaseEntryWords(
     Framework framework,
@@ -35,7 +36,7 @@ public record CaseEntryWords(
     List<Entry> history,
     Function<PersonId, String> people) {
 
-  /** The whole entry. */
+  /** Describes an entry in full. */
   public EntryWords of(Entry entry) {
     Stamp stamp = entry.stamp();
     EntryText text = text(entry);
@@ -64,27 +65,27 @@ public record CaseEntryWords(
     return frameworks.version(entry.stamp().framework());
   }
 
-  /** What the entry says happened. */
+  /** Returns an entry's title. */
   public String title(Entry entry) {
     return text(entry).title();
   }
 
-  /** What a step of a review is called. */
+  /** Returns a step's name. */
   public String step(String review, String step) {
     return kinds().step(review, step);
   }
 
-  /** What an option, outcome or answer of a step is called. */
+  /** Returns the label of a step's option, outcome or answer. */
   public String choice(String review, String step, String id) {
     return kinds().choice(review, step, id);
   }
 
-  /** How votes came out: "5 for, 1 against, 0 abstained". */
+  /** Summarises votes, such as "5 for, 1 against, 0 abstained". */
   public static String votes(List<Vote> votes) {
     return CaseEntryKinds.counted(votes);
   }
 
-  /** A fact of the case: some are answers to a question that only a review of it asks. */
+  /** Formats a case fact. Some facts answer a question asked only in one of the case's reviews. */
   public AnswerWords fact(String id, Value value) {
     return framework
         .field(id)
@@ -93,7 +94,7 @@ public record CaseEntryWords(
         .orElseGet(() -> new AnswerWords(id, value.words()));
   }
 
-  /** By the versions that its reviews go by. */
+  /** Returns the questions of the framework versions that the case's reviews use. */
   private Stream<Field> asked() {
     return assessment.all().stream().flatMap(review -> review.type().questions());
   }
@@ -105,7 +106,7 @@ public record CaseEntryWords(
         .toList();
   }
 
-  /** The questions that an entry answers, in the order they were asked. */
+  /** Returns the fields that an entry answers, in the order they were asked. */
   public List<Field> fields(Entry entry) {
     Map<String, Value> said = entry.what().answers();
     List<Field> fields = new ArrayList<>();
@@ -119,7 +120,7 @@ public record CaseEntryWords(
         .filter(f -> fields.stream().noneMatch(known -> known.id().equals(f.id())))
         .forEach(fields::add);
     said.keySet().stream()
-        // what an entry says itself is no answer
+        // the withdrawal marker is not an answer
         .filter(id -> !id.equals(Happening.Corrected.WITHDRAWN))
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
         .sorted()
@@ -128,7 +129,7 @@ public record CaseEntryWords(
     return fields;
   }
 
-  /** The reason for an act is an answer that no framework has to ask for. */
+  /** Creates a field for a built-in answer, such as a reason, that no framework defines. */
   private static Field reason(String id) {
     return new Field(
         id,
@@ -145,7 +146,10 @@ public record CaseEntryWords(
         true);
   }
 
-  /** What is asked on a referral may be called as a reason is that somebody gives elsewhere. */
+  /**
+   * Returns the entry's questions. Referral questions apply only to referrals and corrections,
+   * because their ids may clash with a reason given elsewhere.
+   */
   private List<Ask> asked(Entry entry) {
     String step = text(entry).step();
     boolean referral =

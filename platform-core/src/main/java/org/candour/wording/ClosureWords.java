@@ -10,10 +10,10 @@ import org.candour.journal.Happening.DaysClosed;
 import org.candour.journal.Happening.DaysOpened;
 import org.candour.time.Civil;
 
-/** Says the entries about days that a partnership does not work. */
+/** Describes entries about a partnership's office closures. */
 record ClosureWords(List<Entry> history) {
 
-  /** What the entry says happened; empty where it is about something else. */
+  /** Returns the title, or empty if the event is not about closures. */
   Optional<String> title(Happening what) {
     if (what instanceof DaysClosed it) {
       return Optional.of("Closed: " + days(it));
@@ -31,12 +31,12 @@ record ClosureWords(List<Entry> history) {
         : Optional.empty();
   }
 
-  /** What else it says. */
+  /** Returns the details. */
   Optional<String> says(Happening what) {
     return what instanceof DaysClosed it ? Optional.of(it.name() + ".") : Optional.empty();
   }
 
-  /** How it was answered, where it waited for a second person. */
+  /** Describes the second person's decision, if the entry needed one. */
   Optional<String> answer(Entry entry) {
     return history.stream()
         .filter(e -> e.what() instanceof DaysAnswered it && it.place() == entry.place())
@@ -48,7 +48,9 @@ record ClosureWords(List<Entry> history) {
         .findFirst();
   }
 
-  /** The days that were closed where an entry about them, or about that entry, leads. */
+  /**
+   * Describes the closed days that an entry refers to, following a reopening back to its closure.
+   */
   private String closed(long place) {
     Optional<Happening> what =
         history.stream().filter(e -> e.place() == place).map(Entry::what).findFirst();

@@ -10,9 +10,9 @@ import org.candour.journal.Happening.Corrected;
 import org.candour.time.When;
 
 /**
- * An entry with what later entries corrected in it.
+ * An entry with later corrections applied.
  *
- * @param history the record it stands in
+ * @param history the journal that contains it
  */
 public record CorrectedEntry(Entry entry, List<Entry> history) {
 
@@ -27,12 +27,12 @@ public record CorrectedEntry(Entry entry, List<Entry> history) {
     return (Corrected) correction.what();
   }
 
-  /** Whether it was withdrawn since. */
+  /** Returns whether it has been withdrawn. */
   public boolean withdrawn() {
     return corrections().stream().anyMatch(e -> in(e).field().equals(Corrected.WITHDRAWN));
   }
 
-  /** Its answers as they stand now. */
+  /** Returns its answers after corrections. */
   public Map<String, Value> answers() {
     Map<String, Value> answers = new HashMap<>(entry.what().answers());
     for (Entry correction : corrections()) {
@@ -44,7 +44,7 @@ public record CorrectedEntry(Entry entry, List<Entry> history) {
     return answers;
   }
 
-  /** When it happened, as it stands now. */
+  /** Returns its event time after corrections. */
   public When happened() {
     return corrections().stream()
         .map(e -> in(e).answers().get(Corrected.HAPPENED))
@@ -54,7 +54,7 @@ public record CorrectedEntry(Entry entry, List<Entry> history) {
         .orElse(entry.stamp().happened());
   }
 
-  /** What later entries did to it, in words. */
+  /** Describes each correction. */
   List<String> words(Framework framework) {
     return corrections().stream().map(correction -> words(correction, framework)).toList();
   }

@@ -3,7 +3,7 @@ package org.candour.wording;
 import java.util.List;
 
 /**
- * What one entry says happened.
+ * The title and details of one entry.
  *
  * @param step the step whose questions its answers belong to; empty for a referral
  */

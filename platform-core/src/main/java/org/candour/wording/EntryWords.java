@@ -7,11 +7,11 @@ import org.candour.journal.Stamp;
 import org.candour.time.Civil;
 
 /**
- * One entry of a record in words.
+ * A journal entry formatted for display.
  *
- * @param says more of what happened, a sentence each
+ * @param says the details, one sentence each
  * @param by who recorded it
- * @param later what later entries corrected in it
+ * @param later the corrections made by later entries
  */
 public record EntryWords(
     Entry entry,
@@ -21,18 +21,20 @@ public record EntryWords(
     List<AnswerWords> answers,
     List<String> later) {
 
-  /** When it happened. */
+  /** Formats the event time. */
   public String when() {
     return stamp().happened().words();
   }
 
-  /** When it was written down, if that differs from when it happened; else empty. */
+  /**
+   * Formats the time of recording, or returns an empty string if it is the same as the event time.
+   */
   public String recorded() {
     String recorded = Civil.words(stamp().recorded());
     return when().equals(recorded) ? "" : recorded;
   }
 
-  /** The versions it was judged by. */
+  /** Describes the versions it was validated against. */
   public String policy() {
     return "Judged by version "
         + stamp().framework()
@@ -45,7 +47,7 @@ public record EntryWords(
     return entry.stamp();
   }
 
-  /** What a mark from the one judgement of an entry is called. */
+  /** Returns the label of a kind of flag. */
   public static String mark(Mark.Kind kind) {
     return switch (kind) {
       case LATE -> "Late";

@@ -14,28 +14,26 @@ import org.candour.journal.AttachedFile;
 import org.candour.journal.Happening;
 import org.candour.rule.Sentence;
 
-/** What the framework calls things that entries name by id. */
+/** Looks up the framework's display names for the ids in entries. */
 public final class FrameworkNames {
   private FrameworkNames() {}
 
-  /** An agency. */
   public static String agency(Framework framework, String id) {
     return Optional.ofNullable(framework.agencies().get(id))
         .map(Agency::name)
         .orElseGet(() -> Sentence.ofId(id));
   }
 
-  /** A body. */
   public static String body(Framework framework, String id) {
     return framework.body(id).map(b -> b.name()).orElseGet(() -> Sentence.ofId(id));
   }
 
-  /** A fact or a question. */
+  /** Returns the label of a fact or question. */
   public static String field(Framework framework, String id) {
     return framework.field(id).map(Field::label).orElseGet(() -> own(id));
   }
 
-  /** What an entry says that no framework asks for. */
+  /** Returns the label of a built-in answer that no framework defines. */
   static String own(String id) {
     return switch (id) {
       case Happening.AgenciesAsked.WORDS -> "Words of the business unit";
@@ -49,7 +47,7 @@ public final class FrameworkNames {
     };
   }
 
-  /** What somebody holds: "Business Manager", "Police, Review Panel". */
+  /** Returns the name of a role, such as "Business Manager" or "Police, Review Panel". */
   public static String holding(Framework framework, Holding holding) {
     if (holding instanceof HoldsPost post) {
       return framework.register().postName(post.post());

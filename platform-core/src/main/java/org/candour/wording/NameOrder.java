@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Names as a telephone book has them: É at E, small letters where capitals are, word by word. */
+/** Orders names word by word as in a telephone directory, ignoring accents and case. */
 public final class NameOrder implements Comparator<String> {
-  /** There is one. */
+  /** The shared instance. */
   public static final NameOrder UK = new NameOrder();
 
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-  /** They say which letter it is, and no more. */
+  /** Compares base letters only. */
   private final Collator letters = Collator.getInstance(Locale.UK);
 
   private NameOrder() {

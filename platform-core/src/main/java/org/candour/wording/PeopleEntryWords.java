@@ -38,9 +38,9 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Says the entries of a partnership's journal. People are named as they are known now.
+ * Describes the entries of a partnership's journal, using people's current names.
  *
- * @param names by person
+ * @param names the names by person id
  * @param history all entries, since later ones withdraw earlier ones
  */
 public record PeopleEntryWords(
@@ -82,7 +82,7 @@ public record PeopleEntryWords(
           "why",
           "Reason");
 
-  /** The whole entry. */
+  /** Describes an entry in full. */
   public EntryWords of(Entry entry) {
     String name = names.get(entry.stamp().by().person().value());
     String capacity = entry.stamp().by().capacity();
@@ -99,7 +99,7 @@ public record PeopleEntryWords(
             .toList());
   }
 
-  /** What the entry says happened. */
+  /** Returns an entry's title. */
   public String title(Entry entry) {
     Happening what = entry.what();
     if (what instanceof PersonNamed it) {
@@ -306,7 +306,7 @@ public record PeopleEntryWords(
         + until.map(u -> " until " + Civil.words(u)).orElse(", for as long as nobody ends it");
   }
 
-  /** Why an appointment ended. */
+  /** Describes why an appointment ended. */
   public static String because(Because reason) {
     return switch (reason) {
       case LEFT -> "They no longer work for the organisation";
@@ -338,13 +338,13 @@ public record PeopleEntryWords(
     return lines;
   }
 
-  /** What an answer is called. */
+  /** Returns the label of an answer. */
   public String label(String field) {
     Field asked = framework.appointmentAsks().get(field);
     return asked == null ? LABELS.getOrDefault(field, field) : asked.label();
   }
 
-  /** What an answer says. */
+  /** Formats an answer's value. */
   public String words(String field, Value value) {
     Field asked = framework.appointmentAsks().get(field);
     if (field.equals(HowToReach.COVERED_BY) && value.open() instanceof Value.Text by) {

@@ -13,11 +13,11 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Says how a partnership's policy came to change. */
+/** Describes entries about changes to a partnership's policy. */
 final class PolicyEntryWords {
   private PolicyEntryWords() {}
 
-  /** What happened to a version; empty for whatever is not about the policy. */
+  /** Returns the title, or empty if the event is not about the policy. */
   static Optional<String> title(Happening what) {
     if (what instanceof PolicySent it) {
       return Optional.of("Version " + it.version() + " of the policy sent for approval");
@@ -58,7 +58,7 @@ final class PolicyEntryWords {
         : Optional.empty();
   }
 
-  /** By this anybody can tell which text it was. */
+  /** States the hash that identifies the exact text. */
   private static String text(String sha256) {
     return "SHA-256 of its text: " + sha256 + ".";
   }

@@ -1,7 +1,6 @@
 /**
- * What an entry of a record says, as plain sentences. Pages and exports say the same, so it is
- * decided here alone; how it looks is for whoever shows it. May import the engine and everything
- * below it.
+ * Turns journal entries into plain sentences. Pages and exports share this text and add their own
+ * presentation. May depend on the engine and the domain.
  */
 @org.jspecify.annotations.NullMarked
 package org.candour.wording;

@@ -44,7 +44,7 @@ class ChairTest {
         new SeatTerms("Seat", Optional.of(agency), 1, true, true));
   }
 
-  /** The same in a seat that neither counts nor votes. */
+  /** Copies an attendee into a seat that neither counts towards the quorum nor votes. */
   private static Attendee voiceless(Attendee one) {
     return new Attendee(
         one.person(),
@@ -188,7 +188,7 @@ class ChairTest {
   }
 
   @Nested
-  @DisplayName("A rota that normally passes on, and passes over whoever has an interest")
+  @DisplayName("A rota that normally rotates and skips members with an interest")
   class A_rota {
     private final LocalDate day = LocalDate.of(2027, 6, 1);
     private final ChairRule rule =

@@ -19,7 +19,8 @@ import org.candour.rule.Citation;
 import org.candour.tenancy.PersonId;
 
 /**
- * A case review panel whose council seat goes by the case, and people who come near it. For tests.
+ * Test fixture: a case review panel whose council seat depends on the case, with members and
+ * non-members.
  */
 public final class Panel {
   private static final LocalDate FROM = LocalDate.of(2025, 4, 1);

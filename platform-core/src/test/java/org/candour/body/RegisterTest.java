@@ -6,7 +6,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A post's name says its agency")
+@DisplayName("A post's name includes its agency")
 class RegisterTest {
   @ParameterizedTest
   @CsvSource(

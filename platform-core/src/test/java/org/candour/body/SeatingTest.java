@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Milton Keynes: the review panel's council seat goes by the case (MK-A-11)")
+@DisplayName("Milton Keynes: the review panel's council seat depends on the case (MK-A-11)")
 class SeatingTest {
   private static final LocalDate DAY = LocalDate.of(2026, 1, 14);
   private final Panel panel = new Panel();

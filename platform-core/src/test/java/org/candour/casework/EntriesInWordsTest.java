@@ -45,7 +45,7 @@ import org.candour.wording.EntryWords;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Each kind of entry of a case")
+@DisplayName("Each kind of case entry")
 class EntriesInWordsTest {
   private static final Instant NOW = Instant.parse("2026-04-01T10:00:00Z");
   private static final LocalDate DAY = LocalDate.of(2026, 4, 1);

@@ -13,21 +13,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The shapes that a type can take, down through its parts: every record of a family, every constant
- * of an enum, and every part that may be empty, once filled and once empty.
+ * Enumerates the variants of a type recursively, so that tests can check their examples cover all
+ * of them: each record of a sealed family, each enum constant, and each optional component both
+ * present and empty.
  */
 final class Shapes {
   private final Set<String> found = new TreeSet<>();
   private final Set<Type> walked = new HashSet<>();
 
-  /** Every shape that a value of this type can take. */
+  /** Returns every variant that a value of this type can take. */
   static Set<String> possible(Class<?> type) {
     Shapes shapes = new Shapes();
     shapes.type(type, "");
     return shapes.found;
   }
 
-  /** The shapes that these values take. */
+  /** Returns the variants that these values cover. */
   static Set<String> taken(Collection<?> values) {
     Shapes shapes = new Shapes();
     values.forEach(value -> shapes.value(value, ""));

@@ -16,8 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** These constants are written by their names, beside what {@link StoredEntriesTest} holds. */
-@DisplayName("A constant that stands in rows or addresses")
+/**
+ * Pins the names of enum constants that are stored or published outside the entries that {@link
+ * StoredEntriesTest} covers.
+ */
+@DisplayName("A constant used in database rows or URLs")
 class StoredCodesTest {
   static Stream<Arguments> codes() {
     return Stream.of(

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The texts in {@code stored} are what partnerships have on record. A line is never edited; a new
- * kind of entry adds lines.
+ * Guards the stored format. The samples in {@code stored} represent data that partnerships already
+ * have on record: never edit a line, and add lines for a new kind of entry.
  */
-@DisplayName("What is on record")
+@DisplayName("Stored data")
 class StoredEntriesTest {
   static final String CHANGED =
       "This is on record. What is renamed in Java keeps its stored name in StoredNames; a constant"

@@ -20,10 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A program may send a request again after the service was renewed. It is known by its operation
- * and by the hash of these bytes.
+ * Pins the serialised form of commands. An API client may retry a request after an upgrade, and the
+ * retry is recognised by its operation and the hash of these bytes.
  */
-@DisplayName("A request that is sent again")
+@DisplayName("A retried request")
 class StoredRequestsTest {
   static Stream<String> requests() {
     return StoredEntriesTest.lines("requests.txt").stream();

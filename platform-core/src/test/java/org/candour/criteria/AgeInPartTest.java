@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("An age by dates that are known in part")
+@DisplayName("An age calculated from partial dates")
 class AgeInPartTest {
   private static final Criterion ADULT =
       new Criterion.AgeAt("born", "died", 16, Criterion.AgeAt.OLDEST, "The person was 16 or over");

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Why a test came to what it came to")
+@DisplayName("The explanation of a criteria test result")
 class FindingTest {
   private static Criterion yes(String fact) {
     return new Criterion.FactIs(fact, Set.of("yes"), "the person " + fact);

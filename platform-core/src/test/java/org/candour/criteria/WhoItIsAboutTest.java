@@ -12,7 +12,7 @@ import org.candour.time.On;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Whom a case is about")
+@DisplayName("The subject of a case")
 class WhoItIsAboutTest {
   private static final Value BORN = new Value.Moment(new On(LocalDate.of(2019, 5, 14)));
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A bucket that fills with time")
+@DisplayName("A token bucket")
 class BucketsTest {
   private static final Instant NOW = Instant.parse("2026-03-02T09:00:00Z");
   private static final Duration ONE = Duration.ofSeconds(10);

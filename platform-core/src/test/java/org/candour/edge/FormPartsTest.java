@@ -18,12 +18,12 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The parts of a form with files")
+@DisplayName("The parts of a multipart form")
 class FormPartsTest {
   private static final int FORMS = 5_000;
   private static final String NAME = "Zoë %22x%22.txt";
 
-  /** What comes in a part: much of it looks like the mark between two parts. */
+  /** Generates part content, much of which resembles the multipart boundary. */
   private static byte[] content(Random random) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (int left = random.nextInt(8); left > 0; left--) {
@@ -56,7 +56,7 @@ class FormPartsTest {
     return form.toByteArray();
   }
 
-  /** A body that comes in small pieces, as from a slow line. */
+  /** Delivers the body in small chunks, as a slow connection would. */
   private static InputStream slowly(byte[] body, int length, Random random) {
     return new ByteArrayInputStream(body, 0, length) {
       @Override

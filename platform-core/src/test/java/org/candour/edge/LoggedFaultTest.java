@@ -12,7 +12,7 @@ import org.candour.persistence.sql.SqlFailure;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A failure in the log")
+@DisplayName("A logged exception")
 class LoggedFaultTest {
   private static String logged(Throwable thrown) {
     StringWriter all = new StringWriter();

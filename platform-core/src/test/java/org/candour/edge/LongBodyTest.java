@@ -7,7 +7,7 @@ import java.io.ByteArrayInputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The rest of a body that is too long")
+@DisplayName("The rest of an oversized request body")
 class LongBodyTest {
   private static final int MEGABYTE = 1024 * 1024;
 

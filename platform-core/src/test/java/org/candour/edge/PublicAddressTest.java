@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The address by which people reach the service")
+@DisplayName("The public URL of the service")
 class PublicAddressTest {
   @Test
   void is_encrypted_and_makes_other_addresses() {

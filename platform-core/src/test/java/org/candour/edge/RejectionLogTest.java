@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What is turned away at the door")
+@DisplayName("A request rejected by a filter")
 class RejectionLogTest {
   private Instant now = Instant.parse("2026-03-02T09:00:00Z");
   private final RejectionLog watch = new RejectionLog(() -> now);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The key of a request")
+@DisplayName("An idempotency key")
 class RequestKeyTest {
   @ParameterizedTest
   @CsvSource({

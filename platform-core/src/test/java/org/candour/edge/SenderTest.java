@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("From which address a request comes")
+@DisplayName("The client IP address")
 class SenderTest {
   private static final String NEAREST = "10.0.0.9";
 

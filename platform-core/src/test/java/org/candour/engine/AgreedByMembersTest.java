@@ -16,8 +16,8 @@ import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The panel sets the day of the commission. It needs the council, the police and health. */
-@DisplayName("What a body says without a meeting")
+/** The panel sets the commissioning date, and its quorum is the council, the police and health. */
+@DisplayName("A body's agreement without a meeting")
 class AgreedByMembersTest {
   private static final Happening MORE = extended("commission", "NS-H-10", "Fri 27 Mar 2026");
   private static final Happening AGREED = Agreed.to((Extended) MORE);

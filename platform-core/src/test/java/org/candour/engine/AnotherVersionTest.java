@@ -24,12 +24,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** From June on agencies have 8 days for their return, and not 10. */
-@DisplayName("A running case and another version of the policy")
+/** From June, agencies have 8 days for their return instead of 10. */
+@DisplayName("Migrating an open case to another policy version")
 class AnotherVersionTest {
   private static final GoesByVersion SECOND = new GoesByVersion(2, Set.of("r1"));
 
-  /** Referred in May and asked in June, so that the returns are due by either version. */
+  /**
+   * Referred in May with returns requested in June, so that the returns have a deadline under
+   * either version.
+   */
   private final Story story =
       Story.referred(Story.blank("Thu 28 May 2026 9:00"), false)
           .on("Mon 1 Jun 2026 10:00")

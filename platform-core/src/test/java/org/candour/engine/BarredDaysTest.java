@@ -19,7 +19,7 @@ import org.candour.time.Barred;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Days on which a thing may not be done")
+@DisplayName("Blackout days")
 class BarredDaysTest {
   private final Story story =
       Story.referred(

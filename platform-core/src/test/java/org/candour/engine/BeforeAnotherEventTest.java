@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What must come so long before another event")
+@DisplayName("A step that must precede another event by a minimum gap")
 class BeforeAnotherEventTest {
   private static final Anchor PUBLICATION =
       new Anchor.StepPlanned("publish", "the day planned for “Publish the report”");

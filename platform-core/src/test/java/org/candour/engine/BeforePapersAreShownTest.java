@@ -216,7 +216,7 @@ class BeforePapersAreShownTest {
               .toList());
     }
 
-    /** The same case, of which the referral was judged so. */
+    /** Returns the same case with this verdict on its referral. */
     private CaseFile referralJudged(boolean effective, Mark... marks) {
       CaseFile its = story.caseFile();
       Verdict verdict = new Verdict(effective, List.of(marks), Map.of());

@@ -35,7 +35,7 @@ class CaseItselfTest {
           Story.of(new History(List.of(version(1, 2), version(2, 4))), "Mon 2 Mar 2026 9:00"),
           false);
 
-  /** From the second version on there are more days for the first notice. */
+  /** From the second version, the first notice has a longer deadline. */
   private static Framework version(int number, int days) {
     Step told =
         Pathway.duty("told", "Council told", "NS-W-01", Pathway.MANAGER, Guard.none())

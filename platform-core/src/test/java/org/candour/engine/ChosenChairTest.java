@@ -14,12 +14,14 @@ import org.candour.quorum.vote.Ballot;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A decision under a chair whom those there chose says so, by post and never by name")
+@DisplayName(
+    "A decision under a chair chosen by the attendees notes that, by post and never by name")
 class ChosenChairTest {
   private final Story ready = Story.referred().returned().on("Wed 11 Mar 2026 14:00");
 
   /**
-   * Without the director, who is to chair. The quorum then fails, which is not asked about here.
+   * Builds a sitting without the director, who should chair. It is not quorate, which these tests
+   * ignore.
    */
   private static Sitting without(Set<ChairTurn> aside) {
     Sitting all =

@@ -31,13 +31,16 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 import org.candour.time.When;
 
-/** The journal of the invented partnership as it grows. Every step of it is a value of its own. */
+/**
+ * An immutable test builder for the people journal of the fictional partnership. Each step returns
+ * a new value.
+ */
 record Chronicle(PeopleFile peopleFile, At now, PersonId by, Basis basis, When happened) {
   static final PersonId ANN = new PersonId("ann");
   static final PersonId BEN = new PersonId("ben");
   static final PersonId CAT = new PersonId("cat");
 
-  /** Nobody is known yet; the service's configuration asks. */
+  /** Starts with no people, acting as the service's configuration. */
   static Chronicle founding(String when) {
     PeopleFile empty =
         new PeopleFile(
@@ -49,7 +52,10 @@ record Chronicle(PeopleFile peopleFile, At now, PersonId by, Basis basis, When h
     return new Chronicle(empty, at(when), new PersonId("operator"), Basis.ACT, at(when));
   }
 
-  /** Ann was named first and manages; she knows Ben and Cat, who hold nothing. */
+  /**
+   * Starts with Ann as the first person and manager, and Ben and Cat known but without
+   * appointments.
+   */
   static Chronicle begun() {
     return founding("Mon 5 Jan 2026 9:00")
         .does(named(ANN), post("m1", ANN, "council", "manager"))
@@ -130,7 +136,7 @@ record Chronicle(PeopleFile peopleFile, At now, PersonId by, Basis basis, When h
     return appointed(id, who, agency, new HoldsPost(post), "Mon 5 Jan 2026", Map.of());
   }
 
-  /** As the lay member, of whom is declared that they have no interest. */
+  /** Appoints the lay member, with a declaration of no interest. */
   static Appointed lay(String id, PersonId who, String from) {
     return appointed(
         id, who, "council", Members.LAY, from, Map.of(Members.INTEREST, new Value.YesNo(false)));

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClosedDaysTest {
   private static final Map<String, Value> WHY = Map.of("reason", new Value.Text("The heating."));
 
-  /** Ann and Ben run the business; Cat holds nothing of it. It is Monday 12 January 2026. */
+  /** Ann and Ben are the business unit; Cat is not. It is Monday 12 January 2026. */
   private final Chronicle two =
       begun()
           .does(post("m2", BEN, "council", "manager"))

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A correction replaces a value and judges nothing anew")
+@DisplayName("A correction replaces a value without revalidating anything")
 class CorrectionTest {
   private static final long CASE = 1;
   private static final long FACTS = 2;

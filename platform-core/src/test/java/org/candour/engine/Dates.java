@@ -10,7 +10,10 @@ import org.candour.time.Civil;
 import org.candour.time.On;
 import org.candour.time.WorkingCalendar;
 
-/** Dates as people write them, with their day of the week; refused when that is wrong. */
+/**
+ * Parses human-readable test dates that include the day of the week, and fails if that day is
+ * wrong.
+ */
 public final class Dates {
   /** The bank holidays of 2026 in England and Wales. */
   public static final WorkingCalendar CALENDAR =
@@ -36,7 +39,7 @@ public final class Dates {
     return new On(day(text));
   }
 
-  /** A moment by London's clocks. */
+  /** Parses a timestamp in London time. */
   public static At at(String text) {
     DateTimeFormatter format = DateTimeFormatter.ofPattern("EEE d MMM uuuu H:mm", Locale.ENGLISH);
     return new At(LocalDateTime.parse(text, format).atZone(Civil.LONDON).toInstant());

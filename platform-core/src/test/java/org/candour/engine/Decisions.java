@@ -22,7 +22,9 @@ import org.candour.rule.Enforcement;
 import org.candour.rule.Rule;
 import org.candour.time.Window;
 
-/** What is decided in the invented partnership's rapid review, and who answers the decisions. */
+/**
+ * Test fixture: the decisions of the fictional partnership's rapid review and their endorsements.
+ */
 public final class Decisions {
   private Decisions() {}
 
@@ -111,7 +113,7 @@ public final class Decisions {
         Silence.NOT_SET);
   }
 
-  /** A decision of one post, in any case. */
+  /** A decision that one post makes, in every case. */
   static Step method() {
     return new Step.Decision(
         "method",

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A disagreement of the panel goes up; it is never voted down")
+@DisplayName("A disagreement on the panel is escalated, never outvoted")
 class DisagreementTest {
   private final Story ready = Story.referred().returned().on("Wed 11 Mar 2026 14:00");
 

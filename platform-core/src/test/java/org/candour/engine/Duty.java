@@ -7,7 +7,7 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
 
-/** A duty while it is being written. */
+/** A test builder for duty steps. */
 public record Duty(Step.Obligation step) {
   public Duty by(TimeLimit... limits) {
     return new Duty(
@@ -37,7 +37,7 @@ public record Duty(Step.Obligation step) {
             step.tells()));
   }
 
-  /** The same step, by which somebody is told. */
+  /** Copies the step so that it notifies these recipients. */
   static Step telling(Step plain, Owner... whom) {
     Step.Obligation step = (Step.Obligation) plain;
     return new Step.Obligation(
@@ -52,7 +52,7 @@ public record Duty(Step.Obligation step) {
         List.of(whom));
   }
 
-  /** The same step, to which a manager of the agency agrees first. */
+  /** Copies the step so that it needs prior approval from a manager of the agency. */
   static Step agreedFirst(Step plain) {
     Step.Obligation step = (Step.Obligation) plain;
     return new Step.Obligation(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A second pair of eyes answers a decision without owning it")
+@DisplayName("An endorsement responds to a decision without owning it")
 class EndorsementTest {
   private final Story decided = Story.referred().decided("review");
 

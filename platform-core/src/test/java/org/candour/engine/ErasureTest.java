@@ -29,7 +29,7 @@ class ErasureTest {
   private static final Map<String, Value> REASON =
       Map.of("reason", new Value.Text("Asked for by the family, and granted."));
 
-  /** A case whose fact “abuse” is a personal value, as the store keeps it. */
+  /** Builds a case whose fact “abuse” is a personal value, in its stored form. */
   private static CaseFile caseFile(Value content) {
     CaseFile caseFile = Story.referred().on("Tue 3 Mar 2026 9:00").caseFile();
     List<Entry> journal =

@@ -20,7 +20,7 @@ import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Whoever is expected at a meeting says whether they come")
+@DisplayName("Invitees say whether they will attend a meeting")
 class ExpectedAtAMeetingTest {
   private final Sessions ahead =
       Sessions.of("panel")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("More time is given by those who may give it, to a later day, for a reason")
+@DisplayName("An extension needs an authorised user, a later date and a reason")
 class ExtensionAdmissionTest {
   private final Story asked = Story.referred().asked();
   private final Happening extended = extended("returns", "NS-H-03", "Fri 20 Mar 2026");

@@ -17,7 +17,7 @@ import org.candour.time.Days;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("More time has a ceiling, and beyond it somebody else decides")
+@DisplayName("An extension has a ceiling, beyond which the next authority decides")
 class ExtensionInTurnTest {
   private static final Extension BEYOND =
       new Extension(

@@ -19,12 +19,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A step falls away with the step it comes after")
+@DisplayName("A step no longer applies when its prerequisite no longer applies")
 class FallingAwayTest {
   private static final After REVIEW = new After("what-next", Set.of("review"));
   private static final After EXERCISE = new After("what-next", Set.of("exercise"));
 
-  /** The rapid review with these steps besides; the child lives, so what is for a death is not. */
+  /**
+   * Builds the rapid review with these extra steps. The child is alive, so steps for a death do not
+   * apply.
+   */
   private static Story with(Step... more) {
     ReviewType type = Pathway.rapidReview(10);
     List<Step> steps = new ArrayList<>(type.steps());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("How a case stands")
+@DisplayName("The status of a case")
 class HowACaseStandsTest {
 
   @Test

@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * The Director has five working days, then the Chief Executive, or after a death the Chief
- * Constable, then the scrutineer.
+ * The Director has five working days. The next level is the Chief Executive (after a death, the
+ * Chief Constable), and the last is the scrutineer.
  */
-@DisplayName("A disagreement goes up its ladder rung by rung")
+@DisplayName("A disagreement is escalated one level at a time")
 class LadderTest {
   private static final Rule FIVE = rule("NS-J-03", "The Director has five working days.");
   private static final Owner DIRECTOR = new Owner.HolderOf("director", "the Director");

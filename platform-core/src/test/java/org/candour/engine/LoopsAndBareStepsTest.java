@@ -22,7 +22,7 @@ import org.candour.pathway.TimeLimit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Steps that refer to each other, or to little at all")
+@DisplayName("Circular and minimal step definitions")
 class LoopsAndBareStepsTest {
 
   private static Story of(Step... steps) {

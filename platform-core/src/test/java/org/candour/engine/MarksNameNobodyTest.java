@@ -21,7 +21,7 @@ import org.candour.pathway.Step;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A mark stays for ever, so it names nobody and repeats nothing personal")
+@DisplayName("A flag is permanent, so it contains no names or personal data")
 class MarksNameNobodyTest {
 
   private static String marks(Story story) {

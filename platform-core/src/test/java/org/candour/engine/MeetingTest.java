@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A meeting is judged item by item, by who is there at that moment")
+@DisplayName("A meeting is validated per item, against who is present at the time")
 class MeetingTest {
   private final Sessions empty = Sessions.ofThePanel();
   private final Sessions full = empty.with(People.DIRECTOR, People.INSPECTOR, People.NURSE);

@@ -25,19 +25,19 @@ import org.candour.rule.Citation;
 import org.candour.rule.Rule;
 
 /**
- * The invented partnership with a group whose seats go by nomination: one lay member, who has no
- * interest in the matter, and one clinician, whom the director appoints.
+ * Test fixture: the fictional partnership with a group whose seats are filled by nomination. It has
+ * one lay member, who must have no interest in the matter, and one clinician, whom the director
+ * appoints.
  */
 public final class Members {
   static final Rule SEATS = rule("NS-A-01", "The group has one lay member.");
   static final Rule INDEPENDENT = rule("NS-A-02", "A lay member has no interest in the matter.");
 
-  /** The seat of the lay member. */
   public static final HoldsSeat LAY = new HoldsSeat("group", "lay");
 
   static final HoldsSeat CLINICIAN = new HoldsSeat("group", "clinician");
 
-  /** What is asked of whoever is to be the lay member. */
+  /** The eligibility requirement for the lay member. */
   public static final String INTEREST = "interest";
 
   public static final Framework FRAMEWORK = of(Northshire.FIRST);

@@ -51,9 +51,9 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Counting;
 
 /**
- * An invented partnership. Its Review Panel needs the council, the police and health and decides by
- * agreement; its Learning Forum has neither quorum nor voting set; its Executive votes, and so does
- * its Board, which has a quorum and a chair besides.
+ * A fictional partnership for engine tests. Its Review Panel needs the council, the police and
+ * health, and decides by consensus. Its Learning Forum has no quorum or voting rule. Its Executive
+ * votes, as does its Board, which also has a quorum and a chair.
  */
 public final class Northshire {
   static final Access DECLARES =
@@ -82,14 +82,14 @@ public final class Northshire {
 
   public static final Framework FIRST = version(1, day("Thu 1 Jan 2026"), Pathway.rapidReview(10));
 
-  /** From June the agencies have 8 days, and not 10. */
+  /** From June, agencies have 8 days instead of 10. */
   static final Framework SECOND = version(2, day("Mon 1 Jun 2026"), Pathway.rapidReview(8));
 
   static final History FRAMEWORKS = new History(List.of(FIRST, SECOND));
 
   private Northshire() {}
 
-  /** The first version, in which a manager agrees to what an agency returns. */
+  /** The first version, with agency returns needing a manager's approval. */
   public static Framework agreeingFirst() {
     ReviewType plain = Pathway.rapidReview(10);
     List<Step> steps =
@@ -99,7 +99,7 @@ public final class Northshire {
     return version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps));
   }
 
-  /** The first version, in which a step of a review tells somebody of it. */
+  /** The first version, with a review step that notifies these recipients. */
   public static Framework telling(String by, Owner... whom) {
     ReviewType plain = Pathway.rapidReview(10);
     List<Step> steps =
@@ -109,12 +109,12 @@ public final class Northshire {
     return version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps));
   }
 
-  /** The same, in which the rule of who chairs the panel has this level. */
+  /** A variant in which the panel's chair rule has this enforcement level. */
   static Framework chairing(Enforcement level) {
     return version(1, day("Thu 1 Jan 2026"), Pathway.rapidReview(10), CHAIR.at(level));
   }
 
-  /** The same, in which a disagreement of the panel goes up this ladder. */
+  /** A variant in which the panel's disagreements follow this escalation path. */
   static Framework climbing(Ladder ladder) {
     return version(1, day("Thu 1 Jan 2026"), Pathway.rapidReview(10), CHAIR, ladder);
   }
@@ -170,19 +170,18 @@ public final class Northshire {
         plain.rules());
   }
 
-  /** The same with these duties of the case itself. */
+  /** Copies the framework with these case-level duties. */
   static Framework owing(Framework its, Step... duties) {
     return with(its, Map.of(), Optional.of(ReviewType.ofCase(List.of(duties))));
   }
 
-  /** The same with these duties outside any one review. */
+  /** Copies the framework with these recurring duties, which belong to no review. */
   public static Framework keeping(Framework its, StandingDuty... duties) {
     return with(its, byId(List.of(duties), StandingDuty::id), Optional.empty());
   }
 
   /**
-   * The first version with a review of two steps besides, of which the second turns on something
-   * personal.
+   * The first version with an extra two-step review, whose second step depends on personal data.
    */
   public static Framework retaining(Retention retention) {
     Framework its = FIRST;
@@ -269,19 +268,19 @@ public final class Northshire {
     return having(DECLARES, Map.of());
   }
 
-  /** The first version, asking what is to be declared, with papers. */
+  /** The first version with these access rules and papers. */
   public static Framework having(Access access, Map<String, Paper> papers) {
     Framework plain = version(1, Dates.day("Thu 1 Jan 2026"), Pathway.rapidReview(10));
     return having(plain, plain.posts(), plain.bodies(), access, papers);
   }
 
-  /** A version of which this post alone runs the partnership. */
+  /** A version in which this post alone is the business unit. */
   public static Framework runBy(String post, int version, String from) {
     return tagged(
         version(version, Dates.day(from), Pathway.rapidReview(10)), Map.of(post, "business-unit"));
   }
 
-  /** The same, in which these posts carry one tag each, and no other any. */
+  /** Copies the framework so that these posts have one tag each and the others have none. */
   public static Framework tagged(Framework plain, Map<String, String> tags) {
     List<Post> posts =
         plain.posts().values().stream()
@@ -296,7 +295,7 @@ public final class Northshire {
     return having(plain, byId(posts, Post::id), plain.bodies(), plain.access(), plain.papers());
   }
 
-  /** The same, in which the executive has the seat of this agency and no other. */
+  /** Copies the framework so that the executive has only this agency's seat. */
   public static Framework executiveOf(Framework plain, String agency) {
     Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
     Constitution its = executive();
@@ -480,7 +479,7 @@ public final class Northshire {
         field("name", "Name of the child", FieldKind.TEXT));
   }
 
-  /** In a case of a child who died the Chief Constable settles it, in any other the executive. */
+  /** The Chief Constable settles a disagreement if the child died; otherwise the executive does. */
   private static Ladder ladder() {
     return new Ladder(
         "up",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Dates that hang together move together")
+@DisplayName("Linked deadlines move together")
 class OnTheSameClockTest {
   private static Story referred(Step... steps) {
     return Story.referred(Story.blank(Timings.framework(steps), "Mon 2 Mar 2026 9:00"), false);

@@ -17,9 +17,12 @@ import org.candour.time.WorkingDays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A closed day that moves a step past what has to wait for it")
+@DisplayName("A closed day that moves a step's deadline past that of a dependent step")
 class OutOfOrderTest {
-  /** Assessed within 5 working days, told within 7 days: both are due on Monday 9 March. */
+  /**
+   * Assessment is due within 5 working days and notification within 7 days, so both fall on Monday
+   * 9 March.
+   */
   private static Story story(Guard guard) {
     Step assess =
         Pathway.duty("assess", "Assess it", "NS-X-01", Pathway.MANAGER, Guard.none())

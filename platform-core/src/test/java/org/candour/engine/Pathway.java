@@ -33,7 +33,7 @@ import org.candour.time.Limit;
 import org.candour.time.Months;
 import org.candour.time.WorkingDays;
 
-/** The two reviews of the invented partnership. */
+/** Test fixture: the two review types of the fictional partnership. */
 public final class Pathway {
   public static final Anchor REFERRAL = new Anchor.Referral("the referral was received");
   static final Anchor AWARE = new Anchor.FactDate("aware", "the council became aware");
@@ -73,7 +73,7 @@ public final class Pathway {
             records()));
   }
 
-  /** The same review with other steps. */
+  /** Copies the review type with different steps. */
   static ReviewType with(ReviewType type, List<Step> steps) {
     return new ReviewType(
         type.id(),
@@ -184,7 +184,7 @@ public final class Pathway {
         .step();
   }
 
-  /** Everybody who works in health keeps the records; the rule only warns. */
+  /** All health staff must keep the records; the rule only warns. */
   private static Step records() {
     Rule warns = rule("NS-K-09", "Health secures its records first.", Enforcement.WARN);
     Guard guard = after("notice");

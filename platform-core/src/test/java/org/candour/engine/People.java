@@ -12,7 +12,7 @@ import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.WorksFor;
 import org.candour.tenancy.PersonId;
 
-/** Who holds what in the invented partnership. */
+/** Test fixture: the people of the fictional partnership and their appointments. */
 public final class People {
   public static final PersonId MANAGER = new PersonId("marian-lee");
   public static final PersonId DIRECTOR = new PersonId("dora-finch");
@@ -26,16 +26,16 @@ public final class People {
   /** Deputises for the police. */
   static final PersonId SERGEANT = new PersonId("sarah-cole");
 
-  /** Works for the police and holds nothing else. */
+  /** Works for the police and has no other role. */
   static final PersonId OFFICER = new PersonId("owen-price");
 
-  /** Works for the health board and holds nothing else. */
+  /** Works for the health board and has no other role. */
   static final PersonId CLERK = new PersonId("clara-dunn");
 
   /** Held the nurse's post until the end of 2025. */
   static final PersonId FORMER_NURSE = new PersonId("fern-ash");
 
-  /** Holds nothing here at all. */
+  /** Has no role in this partnership. */
   static final PersonId STRANGER = new PersonId("stan-gray");
 
   public static final Appointments APPOINTMENTS =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Who holds what in a partnership")
+@DisplayName("Appointments in a partnership")
 class PeopleOfAPartnershipTest {
   private static final HoldsPost MANAGER = new HoldsPost("manager");
   private static final String ALONE =
@@ -166,12 +166,12 @@ class PeopleOfAPartnershipTest {
   }
 
   @Nested
-  @DisplayName("Nobody appoints themself")
+  @DisplayName("Users cannot appoint themselves")
   class Themself {
     private static final String NO =
         "Nobody appoints themself, nor makes their own appointment longer.";
 
-    /** Ann and Ben both manage. */
+    /** Ann and Ben are both managers. */
     private Chronicle two() {
       return begun().does(post("m2", BEN, "council", "manager"));
     }

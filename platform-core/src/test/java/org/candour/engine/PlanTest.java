@@ -20,7 +20,7 @@ import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A meeting is planned ahead, and asked about while the day can still be changed")
+@DisplayName("A meeting is planned ahead, and its date is queried while it can still be changed")
 class PlanTest {
   private final Story story = Story.referred();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class PolicyApprovedTest {
   private static final LocalDate LATER = LocalDate.of(2026, 3, 1);
 
-  /** Ann and Ben run the business. */
+  /** Ann and Ben are the business unit. */
   private final Chronicle two = begun().does(post("m2", BEN, "council", "manager"));
 
   private static PolicySent sent(LocalDate from) {

@@ -13,7 +13,9 @@ import org.candour.rule.Enforcement;
 import org.candour.rule.Rule;
 import org.candour.rule.RuleId;
 
-/** Short ways to write a rule, a question or a test in the invented partnership's framework. */
+/**
+ * Factory methods for the rules, questions and criteria of the fictional partnership's framework.
+ */
 public final class Rules {
   private Rules() {}
 
@@ -48,7 +50,7 @@ public final class Rules {
     return new Ask(field, Optional.of(rule), Set.of(onlyFor), Optional.empty(), Set.of());
   }
 
-  /** A question whose answer has to be this one. */
+  /** Creates a question that accepts only this answer. */
   static Ask mustBe(Field field, Rule rule, String answer) {
     return new Ask(field, Optional.of(rule), Set.of(), Optional.empty(), Set.of(answer));
   }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The council's director chairs the panel; health's nurse is a member of it. */
-@DisplayName("Who records is not who decides")
+/** The council's director chairs the panel, and the nurse from health is a member. */
+@DisplayName("Recording a decision is separate from making it")
 class SaidOfAMeetingTest {
   private final Story ready = Story.referred().returned().on("Wed 11 Mar 2026 14:00");
   private final Story byANurse = ready.by(People.NURSE).does(decides("review", fullPanel()));

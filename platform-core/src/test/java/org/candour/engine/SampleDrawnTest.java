@@ -26,7 +26,7 @@ class SampleDrawnTest {
   private static final LocalDate FIRST = LocalDate.of(2025, 1, 1);
   private static final LocalDate LAST = LocalDate.of(2025, 12, 31);
 
-  /** Ben scrutinises from 5 January 2026; Ann runs the business. */
+  /** Ben is the scrutineer from 5 January 2026; Ann is the business unit. */
   private final Chronicle scrutinised = begun().does(post("s1", BEN, "council", "scrutineer"));
 
   private static SampleDrawn sample(String seed, int size, int population) {

@@ -27,12 +27,12 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 import org.candour.time.When;
 
-/** The meetings of one body of the invented partnership, as its journal tells them. */
+/** An immutable test builder for the meeting journal of one body of the fictional partnership. */
 public record Sessions(BodyFile bodyFile, At now) {
 
   /**
-   * A meeting of the panel is called for 11 March 2026 at 2pm. On its agenda are the case of a
-   * child of school age (item "school") and that of a baby (item "baby").
+   * Schedules a panel meeting for 11 March 2026 at 2pm. Its agenda has the case of a school-age
+   * child (item "school") and that of a baby (item "baby").
    */
   static Sessions ofThePanel() {
     return of("panel")
@@ -54,7 +54,9 @@ public record Sessions(BodyFile bodyFile, At now) {
     return new Sessions(bodyFile, at("Mon 9 Mar 2026 9:00"));
   }
 
-  /** The journal of a body, or of the duties that stand with none, under this framework. */
+  /**
+   * Starts the journal of a body, or of the duties that belong to no body, under this framework.
+   */
   static Sessions under(Framework framework, String body) {
     BodyFile bodyFile =
         new BodyFile(
@@ -78,7 +80,7 @@ public record Sessions(BodyFile bodyFile, At now) {
     return new Happening.MeetingCalled(meeting, at(starts), Mode.IN_ROOM);
   }
 
-  /** The case of this name, as an item of the same name. */
+  /** Lists this case as an agenda item with the same id. */
   static Happening listed(String caseId) {
     return new Happening.ItemListed("m1", caseId, caseId, "r1", "what-next");
   }
@@ -112,7 +114,7 @@ public record Sessions(BodyFile bodyFile, At now) {
     return new By(person);
   }
 
-  /** These people come in, each as a member. */
+  /** Records the arrival of these people as members. */
   Sessions with(PersonId... people) {
     Sessions grown = this;
     for (PersonId person : people) {
@@ -121,7 +123,7 @@ public record Sessions(BodyFile bodyFile, At now) {
     return grown;
   }
 
-  /** Somebody who acts or reports. */
+  /** The user who acts or reports. */
   public final class By {
     private final PersonId person;
 

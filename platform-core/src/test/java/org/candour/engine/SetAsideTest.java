@@ -19,7 +19,7 @@ import org.candour.rule.SetAside;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A rule that only some may set aside")
+@DisplayName("A rule that only certain users may override")
 class SetAsideTest {
   private static final Rule RULE =
       new Rule(

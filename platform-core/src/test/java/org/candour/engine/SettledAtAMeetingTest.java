@@ -41,10 +41,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * The Board has five working days, then the Executive settles it or lets it go up to the Chief
- * Constable. The Board needs the council and the police; the Chief Executive chairs it.
+ * The Board has five working days. The Executive then settles the disagreement or escalates it to
+ * the Chief Constable. The Board needs the council and the police, and is chaired by the Chief
+ * Executive.
  */
-@DisplayName("A disagreement that comes to a body")
+@DisplayName("A disagreement escalated to a body")
 class SettledAtAMeetingTest {
   private static final Rule FIVE = rule("NS-J-03", "The Board has five working days.");
 

@@ -38,7 +38,7 @@ public class StandingDutyDoneTest {
   private final Sessions panel = Sessions.under(FRAMEWORK, "panel");
   private final Sessions none = Sessions.under(FRAMEWORK, BodyFile.NO_BODY);
 
-  /** Every two months from the last time, first by the end of February 2026. */
+  /** Due two months after it was last done, and first by the end of February 2026. */
   public static StandingDuty duty(String id, String name, Optional<String> body) {
     return new StandingDuty(
         id,

@@ -41,8 +41,8 @@ import org.candour.time.At;
 import org.candour.time.When;
 
 /**
- * A case of the invented partnership as it unfolds: what was recorded, and what comes of it. Every
- * step of it is a value of its own.
+ * An immutable test builder for a case of the fictional partnership: it records events and exposes
+ * the resulting assessment. Each step returns a new value.
  */
 public record Story(CaseFile caseFile, At now, Optional<String> why) {
 
@@ -91,7 +91,10 @@ public record Story(CaseFile caseFile, At now, Optional<String> why) {
         "r1", type, agency, Map.of("summary", new Value.Text("A fall down the stairs.")));
   }
 
-  /** The agencies were asked an hour later, and the council, police and health all answered. */
+  /**
+   * The agencies were asked for returns an hour later, and the council, police and health all
+   * answered.
+   */
   Story asked() {
     return on("Mon 2 Mar 2026 10:00")
         .by(People.MANAGER)
@@ -131,7 +134,7 @@ public record Story(CaseFile caseFile, At now, Optional<String> why) {
     return new By(person);
   }
 
-  /** Somebody who acts or reports. */
+  /** The user who acts or reports. */
   public final class By {
     private final PersonId person;
 
@@ -231,7 +234,7 @@ public record Story(CaseFile caseFile, At now, Optional<String> why) {
     return last().verdict().marks().stream().filter(m -> m.kind() == kind).map(Mark::says).toList();
   }
 
-  // --- what may happen ---
+  // --- event factories ---
 
   public static Value yes() {
     return new Value.YesNo(true);
@@ -309,7 +312,7 @@ public record Story(CaseFile caseFile, At now, Optional<String> why) {
         "r1", step, rule, Dates.day(until), Map.of("reason", new Value.Text("A funeral.")));
   }
 
-  /** A file is attached to what is done in a step of the first review. */
+  /** Attaches a file to a step of the first review. */
   public static Happening attaches(String step, Optional<String> agency) {
     return new Happening.FileAttached(
         Optional.of("r1"),
@@ -329,12 +332,12 @@ public record Story(CaseFile caseFile, At now, Optional<String> why) {
 
   // --- meetings ---
 
-  /** The council, the police and health are there, and all agree. */
+  /** A sitting at which the council, the police and health are present and all agree. */
   public static Sitting fullPanel() {
     return panel(People.DIRECTOR, People.INSPECTOR, People.NURSE);
   }
 
-  /** These members are there, the first of them in the chair, and all agree. */
+  /** A sitting at which these members are present and all agree. The first one chairs. */
   static Sitting panel(PersonId... people) {
     List<Attendee> present =
         List.of(people).stream().flatMap(p -> seated("panel", p).stream()).toList();
@@ -342,7 +345,7 @@ public record Story(CaseFile caseFile, At now, Optional<String> why) {
     return chairedBy(people[0], sitting("panel", present, Ballot.AYE));
   }
 
-  /** The same meeting with this person in the chair. */
+  /** Copies the sitting with this person in the chair. */
   static Sitting chairedBy(PersonId person, Sitting s) {
     return new Sitting(
         s.body(),

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A meeting decides from when it begins, and can be moved or called off until then")
+@DisplayName("A meeting can decide once it begins, and can be rescheduled or cancelled until then")
 class TimeOfAMeetingTest {
   private static final Happening CONCLUDED = new Happening.ItemConcluded("m1", "baby", "review");
   private final Sessions ahead =

@@ -7,7 +7,10 @@ import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
 
-/** The invented partnership's rapid review with a few steps of its own, to look at their limits. */
+/**
+ * Test fixture: the fictional partnership's rapid review with custom steps, for testing their time
+ * limits.
+ */
 public final class Timings {
   private Timings() {}
 

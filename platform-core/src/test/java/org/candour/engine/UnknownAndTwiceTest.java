@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What is unknown, or recorded already, is refused by name")
+@DisplayName("Unknown or duplicate input is refused and named in the message")
 class UnknownAndTwiceTest {
   private final Story story = Story.referred();
 

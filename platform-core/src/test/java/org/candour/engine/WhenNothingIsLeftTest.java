@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("When nothing is left to be done, or nobody to do it")
+@DisplayName("When no work remains, or a duty has no owner")
 class WhenNothingIsLeftTest {
   private static final String BEGINS = "Mon 2 Mar 2026 9:00";
 

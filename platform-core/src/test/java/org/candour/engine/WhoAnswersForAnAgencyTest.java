@@ -30,12 +30,12 @@ import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of an agency, a case opens for those who answer for it there")
+@DisplayName("Within an agency, only its representatives for a case have access")
 class WhoAnswersForAnAgencyTest {
-  /** A second one who works for the health board and holds nothing else. */
+  /** A second person who works for the health board and has no other role. */
   private static final PersonId AIDE = new PersonId("alma-reed");
 
-  /** Referred by the police; the council, the police and health are asked. */
+  /** The police made the referral; the council, the police and health are asked for returns. */
   private static final Story ASKED = with(Story.referred().asked(), works(AIDE, "icb"));
 
   private static final Story SET = ASKED.by(People.MANAGER).does(contact(People.CLERK, "icb"));
@@ -210,7 +210,7 @@ class WhoAnswersForAnAgencyTest {
     assertFalse(opens(left, People.CLERK));
   }
 
-  /** The first version, in which every agency is to have a contact. */
+  /** The first version, with a contact required for every agency. */
   private static final Framework WITH_CONTACTS = withContacts(Northshire.FRAMEWORKS);
 
   private static Framework withContacts(History frameworks) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Who may do what goes by what they hold that day")
+@DisplayName("Permissions depend on the user's roles on that day")
 class WhoMayTest {
   private final Story story = Story.referred();
 

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A case opens for nobody without a ground")
+@DisplayName("Access to a case always needs a reason")
 class WhoOpensACaseTest {
-  /** A second person of the business unit. */
+  /** A second member of the business unit. */
   private static final PersonId ASSISTANT = new PersonId("anna-bell");
 
   private static final Story REFERRED = staffed(Story.referred());

@@ -8,7 +8,7 @@ import org.candour.criteria.Value;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What people type")
+@DisplayName("Text input")
 class TypedTest {
   @Test
   void has_blanks_around_it_of_whatever_kind() {

@@ -91,7 +91,7 @@ class DirectionTest {
         .that()
         .doNotBelongToAnyOf(JournalWriter.class, Store.class)
         .and()
-        .doNotHaveSimpleName("RefusalChain") // what was refused is admitted by nobody
+        .doNotHaveSimpleName("RefusalChain") // refusals are not accepted by the engine
         .should()
         .callMethodWhere(
             target(owner(type(Store.Journals.class))).and(target(nameMatching("append"))))
@@ -101,9 +101,9 @@ class DirectionTest {
         .that()
         .doNotBelongToAnyOf(Change.class, ReckonedAgain.class) // the latter appends nothing
         .and()
-        .resideOutsideOfPackage("org.candour.casework.people") // it begins a partnership's journal
+        .resideOutsideOfPackage("org.candour.casework.people") // starts a partnership's journal
         .and()
-        .doNotHaveSimpleName("OwnEntries") // that the database was restored is admitted by nobody
+        .doNotHaveSimpleName("OwnEntries") // a database restore is recorded without the engine
         .should()
         .callConstructor(JournalWriter.class, PartnershipId.class, Store.Tx.class, Instant.class)
         .check(CORE);

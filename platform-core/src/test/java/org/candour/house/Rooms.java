@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The packages of the platform core, each with those it builds on, in the order they are built. */
+/** The packages of the platform core in dependency order, each with the packages it depends on. */
 final class Rooms {
-  /** These know java and each other, nothing else. */
+  /** The packages that may depend only on the JDK and each other. */
   static final List<String> PURE =
       List.of(
           "rule",
@@ -34,7 +34,7 @@ final class Rooms {
     return BUILDS_ON.keySet().stream();
   }
 
-  /** Every package that this one may import: itself, what it builds on, and what those build on. */
+  /** Returns the packages that this one may import: itself and its transitive dependencies. */
   static Set<String> mayImport(String room) {
     Set<String> allowed = new TreeSet<>(Set.of(room));
     BUILDS_ON.get(room).forEach(below -> allowed.addAll(mayImport(below)));

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The chain of a journal")
+@DisplayName("The hash chain of a journal")
 class ChainTest {
   private static final byte[] STORED = bytes("{\"what\":\"CaseOpened\"}");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The id of a new partnership")
 class ShortIdTest {
   @Test
-  @DisplayName("is found also for a name that ends as the id of a sandbox does")
+  @DisplayName("is also generated for a name that ends like a sandbox id")
   void namedLikeASandbox() {
     assertEquals("brooksandbox", idOf("Brook Sandbox"));
     assertEquals("brooksandbox", idOf("Brook Sandbox Partnership"));

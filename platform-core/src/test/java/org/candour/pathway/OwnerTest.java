@@ -22,7 +22,7 @@ import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Who answers for what is owed")
+@DisplayName("The owner of a duty")
 class OwnerTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 3, 2);
   private static final PersonId SCRUTINEER = new PersonId("sunil-rao");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ActionsOverAllCasesTest {
   private static final LocalDate TODAY = LocalDate.ofInstant(TestStore.NOW, ZoneOffset.UTC);
 
-  /** A case of the police, with an action of the schools, who have no other part in it. */
+  /** A police case with an action owned by the schools, which have no other involvement. */
   private record Agreed(Panel panel, String reference) {
     static Agreed on(TestStore db) {
       Panel panel = Panel.appointed(db);
@@ -73,7 +73,7 @@ class ActionsOverAllCasesTest {
           .toList();
     }
 
-    /** What of them stands on somebody's list of work. */
+    /** Returns the actions on this person's work list. */
     List<Lists.WorkRow> listed(String person) {
       Lists.Wanted mine = new Lists.Wanted(true, Lists.Wanted.Due.ALL);
       return panel.casework().lists().work(panel.who(person), mine, 1).due().rows().stream()

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("A request to open a case that the panel answers")
+@DisplayName("A case access request that the panel answers")
 class AnsweredByABodyTest {
   private static final PersonId CLERK = new PersonId("clerk");
   private static final LocalDate UNTIL = LocalDate.of(2026, 12, 1);

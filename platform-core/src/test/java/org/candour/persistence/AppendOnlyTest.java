@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OnDatabase
-@DisplayName("What is written once stays as written")
+@DisplayName("Append-only rows cannot be changed")
 class AppendOnlyTest {
   private static final int NO_RIGHT_TO_TABLE = 1142;
   private static final int NO_RIGHT_TO_COLUMN = 1143;
@@ -29,7 +29,7 @@ class AppendOnlyTest {
           tx.openings().change(db.here(), new ClosingRow(1, true, TestStore.NOW, TestStore.SAM));
         });
     db.refusedBefore(subject, "quorum");
-    Ledger.on(db); // signed heads
+    Ledger.on(db); // creates signed tree heads
   }
 
   @ParameterizedTest

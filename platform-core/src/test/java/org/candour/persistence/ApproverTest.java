@@ -36,9 +36,9 @@ import org.candour.time.WorkingCalendar;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The policy names a post of the schools, which approves what the business unit writes. */
+/** The policy names a schools post as the approver of the business unit's drafts. */
 @OnDatabase
-@DisplayName("Whoever approves a policy without being of the business unit")
+@DisplayName("A policy approver outside the business unit")
 class ApproverTest {
   private static final String SECOND = "second";
   private static final LocalDate FEBRUARY = LocalDate.of(2026, 2, 1);
@@ -149,7 +149,7 @@ class ApproverTest {
     assertTrue(casework.trials().begin(mo, tried, Octets.utf8(SECOND)).isPresent());
     BehindThePages behind = new BehindThePages(casework, db.store(), policies, TEXTS, () -> NOW);
     while (behind.next(db.here(), "node")) {
-      // until nothing is left
+      // until no work remains
     }
     TrialView.ChangeView change =
         casework.trials().view(mo, tried).orElseThrow().changes().stream()

@@ -18,9 +18,12 @@ import org.candour.criteria.Value;
 import org.candour.journal.Happening;
 import org.candour.tenancy.PersonId;
 
-/** A case whose returns may be given more time, and the two who run the partnership. */
+/**
+ * Test fixture: a case whose return deadlines can be extended, and the two members of the business
+ * unit.
+ */
 record AskedCase(TestStore db, Casework casework, String reference) {
-  /** Agencies are asked for what they know. */
+  /** Creates the case and requests returns from the agencies. */
   static final Command.OnCase ASK =
       new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of());
 
@@ -30,7 +33,7 @@ record AskedCase(TestStore db, Casework casework, String reference) {
     return referred;
   }
 
-  /** The same before anybody was asked. */
+  /** Creates the case without requesting returns. */
   static AskedCase referred(TestStore db) {
     for (String person : List.of("ann", "ben")) {
       db.run(tx -> appoint(tx, db, new PersonId(person)));

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("What may be asked only so often")
+@DisplayName("A rate limit stored in the database")
 class AskedOftenTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** In a transaction of its own, as each node asks. */
+  /** Takes a token in a separate transaction, as each node does. */
   private static Optional<Duration> ask(TestStore db, String who, int holds, Duration one) {
     Octets bucket = Octets.utf8(who + db.here()).sha256();
     return db.get(tx -> tx.asked().take(bucket, holds, one));

@@ -12,9 +12,9 @@ import net.bytebuddy.agent.builder.ResettableClassFileTransformer;
 import net.bytebuddy.asm.Advice;
 import org.candour.engine.cases.Assessor;
 
-/** Counts how often a case is assessed, wherever in the code that is asked for. */
+/** Counts how often a case is assessed, from any call site. */
 public final class Assessments {
-  /** Public, since the line that counts is put into the engine's own class. */
+  /** Public because the counting code is injected into the engine's own class. */
   public static final AtomicInteger MADE = new AtomicInteger();
 
   private Assessments() {}

@@ -54,7 +54,7 @@ class AttachedFilesTest {
   private static final Vault VAULT = Vault.of(new FileKeys(Octets.of(new byte[32])));
   private static final Optional<StepOf> RETURNS = Optional.of(new StepOf("review-1", "returns"));
 
-  /** A case with its panel, and how files are kept. */
+  /** A case with its panel and the file storage configuration. */
   private record Ground(Panel panel, String reference, Vault vault) {
     static Ground on(TestStore db) {
       Panel panel = Panel.appointed(db);
@@ -98,7 +98,7 @@ class AttachedFilesTest {
       return out.toByteArray();
     }
 
-    /** How many files there are of any kind, attached or not. */
+    /** Counts all stored files, whether attached or not. */
     long rows() {
       return panel.db().store().withSql(sql -> count(sql, "attached_file"));
     }
@@ -271,10 +271,10 @@ class AttachedFilesTest {
     assertEquals(0, ground.rows());
   }
 
-  /** Written by the library, so that it opens like any other. */
+  /** Generates the file with the PDF library, so that it is a valid PDF. */
   private static byte[] locked(String password) throws IOException {
     try (PDDocument pdf = new PDDocument()) {
-      for (int i = 0; i < 2_000; i++) { // so that its end is in another piece
+      for (int i = 0; i < 2_000; i++) { // so that its end falls in another chunk
         pdf.addPage(new PDPage());
         pdf.getPage(i).setContents(new PDStream(pdf, new ByteArrayInputStream(pdf(400))));
       }
@@ -285,7 +285,10 @@ class AttachedFilesTest {
     }
   }
 
-  /** A new Office file with a password, or an older one with that in it and this of its own. */
+  /**
+   * Builds a password-protected modern Office file, or a legacy one that embeds such a file and has
+   * this stream of its own.
+   */
   private static byte[] office(String own) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     String begins = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
@@ -301,14 +304,14 @@ class AttachedFilesTest {
         "“a.pdf” is locked with a password, so others here could not read it.",
         says(ground.attach("manager", ground.theCase(), sent("a.pdf", locked("secret")))));
     assertEquals(0, ground.rows());
-    byte[] forEverybody = locked(""); // encrypted, as many forms are that must not be changed
+    byte[] forEverybody = locked(""); // encrypted with no password, like many read-only forms
     assertTrue(forEverybody.length > 600_000, () -> forEverybody.length + " bytes");
     done(ground.attach("manager", ground.theCase(), sent("a.pdf", forEverybody)));
     assertEquals(1, ground.rows());
     assertEquals(
         "“a.docx” is locked with a password, so others here could not read it.",
         says(ground.attach("manager", ground.theCase(), sent("a.docx", office("")))));
-    byte[] mail = office("__properties_version1.0"); // with such a file attached to it
+    byte[] mail = office("__properties_version1.0"); // an email with such a file attached
     done(ground.attach("manager", ground.theCase(), sent("a.msg", mail)));
     assertEquals(2, ground.rows());
   }
@@ -317,7 +320,7 @@ class AttachedFilesTest {
   void is_not_read_where_it_is_said_to_be_too_large(TestStore db) throws IOException {
     Ground ground = Ground.on(db);
     InputStream unread = InputStream.nullInputStream();
-    unread.close(); // to read it fails
+    unread.close(); // so that any read fails
     SentFile film = new SentFile("/home/ann/film.pdf", unread, Optional.empty(), 5L << 30);
     assertEquals(
         "“film.pdf” is larger than 100 MB.",

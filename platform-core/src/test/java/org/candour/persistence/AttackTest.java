@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OnDatabase
-@DisplayName("Whoever tries to bend the record")
+@DisplayName("Tampering with the audit trail")
 class AttackTest {
 
   private static void finds(Ledger ledger, Fault.Kind kind, String line) {
@@ -230,7 +230,7 @@ class AttackTest {
       Ledger ledger = Ledger.on(db);
       String id = ledger.first();
       String value = db.get(tx -> tx.journals().values(ledger.p, id)).get(1).id();
-      // this much the runtime user may do, since the service erases
+      // the runtime user has this grant, because the service performs erasures
       db.run(tx -> tx.journals().erase(ledger.p, id, value, Ledger.BEGAN));
       finds(
           ledger,

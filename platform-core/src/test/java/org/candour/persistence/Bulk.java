@@ -7,7 +7,7 @@ import java.sql.Timestamp;
 import org.candour.casework.store.CaseOpenings;
 import org.candour.persistence.sql.SqlFailure;
 
-/** Many open cases at once, each with two due rows, written as the store writes them. */
+/** Bulk-inserts open cases, each with two deadline rows, in the form that the store writes. */
 final class Bulk {
   private Bulk() {}
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Something is due five working days before a body next meets, whatever it meets about")
+@DisplayName("A step is due five working days before a body's next meeting, whatever its agenda")
 class CalendarOfABodyTest {
   private static final String PAPER = "paper";
   private static final At THURSDAY = new At(Instant.parse("2026-01-29T10:00:00Z"));
@@ -83,7 +83,7 @@ class CalendarOfABodyTest {
             steps));
   }
 
-  /** A partnership that works by that policy. */
+  /** A partnership that uses that policy. */
   private record Office(TestStore db, Policies policies) {
     static Office staffed(TestStore db) {
       Panel.appointed(db);
@@ -120,7 +120,10 @@ class CalendarOfABodyTest {
           .flatMap(Due::day);
     }
 
-    /** Reckons again what was reckoned by another calendar, and says what the lists then show. */
+    /**
+     * Recalculates deadlines based on an outdated calendar and returns the dates that the lists
+     * then show.
+     */
     List<Instant> listed() {
       ReckonedAgain again = new ReckonedAgain(db.store(), policies, () -> TestStore.NOW);
       List<String> cases = again.next(db.here(), "");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Whoever reads on from where they were")
+@DisplayName("A client that polls for changes with a cursor")
 class ChangedCasesTest {
   private static final ChangeMark BEGINNING = ChangeMark.of("0").orElseThrow();
 
@@ -82,7 +82,7 @@ class ChangedCasesTest {
     assertEquals(List.of(), references(read(panel, "manager", mark(all))));
   }
 
-  /** The first is begun before and committed after somebody read past the second. */
+  /** The first transaction begins before, and commits after, a client has read past the second. */
   @Test
   void misses_nothing_that_was_written_meanwhile(TestStore db) {
     Panel panel = Panel.appointed(db);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("A check of the record beside the running service")
+@DisplayName("Audit trail verification while the service is running")
 class CheckBesideServiceTest {
   @Test
   void finds_no_fault_in_a_head_that_is_signed_meanwhile(TestStore db) {

@@ -69,7 +69,7 @@ class ClosureDaysTest {
     }
   }
 
-  /** A partnership with its people, at an instant. */
+  /** A partnership with its people, at a fixed time. */
   private record Office(TestStore db, Instant now, Policies policies) {
     static Office staffed(TestStore db) {
       Office at = new Office(db, TestStore.NOW, new Policies(new Texts()));
@@ -125,7 +125,7 @@ class ClosureDaysTest {
       return done(casework().closures().on(who(person), command, Terms.now()));
     }
 
-    /** Every open case is reckoned again that was not by the calendar that holds. */
+    /** Recalculates every open case whose deadlines are not based on the current calendar. */
     int reckoned() {
       ReckonedAgain again = new ReckonedAgain(db.store(), policies, () -> now);
       int cases = 0;
@@ -140,7 +140,7 @@ class ClosureDaysTest {
       return cases;
     }
 
-    /** What is due of each open case, as lists read it. */
+    /** Returns the deadline rows of all open cases, as the lists read them. */
     Set<String> rows() {
       return db.get(
           tx -> {
@@ -169,7 +169,7 @@ class ClosureDaysTest {
           due.dueBefore().orElseThrow().toString());
     }
 
-    /** What the rows come to if what was foretold happens, and nothing else. */
+    /** Returns the rows expected after applying exactly the forecast changes. */
     static Set<String> after(Set<String> rows, Foretold foretold) {
       Set<String> all = new HashSet<>(rows);
       for (Foretold.Moved one : foretold.moved()) {

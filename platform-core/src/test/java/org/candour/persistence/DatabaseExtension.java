@@ -4,12 +4,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Starts the server once for all test classes of a process and gives each test method a store. */
+/**
+ * A JUnit extension that starts the database server once per process and gives each test method a
+ * store.
+ */
 class DatabaseExtension implements ParameterResolver {
 
   /**
-   * Ends with the process: JUnit's own stores end with each class where several processes share the
-   * classes out.
+   * Closed when the process exits. JUnit's own stores close after each class when the classes are
+   * shared among several processes.
    */
   private record Running(DatabaseServer server, OpenStore store) {
     static final Running IN_THIS_PROCESS = start();

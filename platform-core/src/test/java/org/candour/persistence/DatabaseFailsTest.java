@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("When the database fails")
 class DatabaseFailsTest {
-  /** Nobody waits longer for a page. */
+  /** The longest that a user may wait for a page. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private static final Duration RECOVERY = Duration.ofSeconds(30);
@@ -98,7 +98,7 @@ class DatabaseFailsTest {
     }
   }
 
-  /** Nobody tries it again in the middle of somebody's work, to wait for it once more. */
+  /** The failed server is not retried during a request, which would incur the timeout again. */
   @Test
   void one_that_vanishes_is_left_for_the_next(TestStore db) throws IOException {
     Duration soon = Duration.ofSeconds(1);
@@ -134,7 +134,7 @@ class DatabaseFailsTest {
     }
   }
 
-  /** Nobody knows then whether it stands, but whoever finds it by its key. */
+  /** The result of the commit is unknown until it is looked up by its idempotency key. */
   @Test
   void what_was_written_and_not_answered_is_found_and_not_written_twice(TestStore db)
       throws IOException {
@@ -211,10 +211,13 @@ class DatabaseFailsTest {
         sql -> sql.query("select connection_id()", row -> row.getLong(1), List.of()).get(0));
   }
 
-  /** As later releases of MariaDB are installed: what was read and has changed is not written. */
+  /**
+   * Uses snapshot isolation, the default in later MariaDB releases: writing a row that changed
+   * since it was read fails.
+   */
   @Test
   void rows_that_changed_since_they_were_read_are_read_again(TestStore db) throws Exception {
-    // MariaDB alone has it
+    // only MariaDB has this setting
     List<String> as =
         db.store()
             .withSql(

@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.candour.persistence.row.Address;
 
 /**
- * The server the persistence tests run on: the one named by {@code candour.test.url} (without a
- * database, as {@code jdbc:mysql://host:3306/}), {@code candour.test.owner} and {@code
- * candour.test.password}, or else an embedded one. The owner must be allowed to make databases and
- * users. The tests make the database {@code candour_test} and the user {@code candour_test_app},
- * and remove both.
+ * The database server for persistence tests.
+ *
+ * <p>It is embedded unless {@code candour.test.url} (without a database, as in {@code
+ * jdbc:mysql://host:3306/}), {@code candour.test.owner} and {@code candour.test.password} name one.
+ * The owner must be allowed to create databases and users. The tests create the database {@code
+ * candour_test} and the user {@code candour_test_app}, and drop both.
  */
 record DatabaseServer(
     String url, String owner, String password, Optional<EmbeddedServer> embedded) {
@@ -59,7 +60,7 @@ record DatabaseServer(
   }
 
   Connection asOwner() throws SQLException {
-    // many rows in few statements, for tests that need thousands
+    // batches inserts, for tests that need thousands of rows
     String url = database() + "?rewriteBatchedStatements=true";
     return DriverManager.getConnection(Address.complete(url), owner, password);
   }

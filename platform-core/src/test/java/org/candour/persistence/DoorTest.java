@@ -38,14 +38,14 @@ import org.candour.time.At;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The invented partnership, with people who hold nothing but what is said here. */
+/** Uses the fictional partnership, with people who have only the roles given here. */
 @OnDatabase
-@DisplayName("Whoever asks for a case that does not open for them finds nothing")
+@DisplayName("A user without access to a case finds nothing")
 class DoorTest {
   private static final List<String> PEOPLE =
       List.of("manager", "second", "scrutineer", "director", "nurse", "officer", "clerk", "head");
 
-  /** A partnership with its people, at an instant. */
+  /** A partnership with its people, at a fixed time. */
   private record Town(TestStore db, Instant now) {
     static Town staffed(TestStore db) {
       Town at = new Town(db, TestStore.NOW);
@@ -90,7 +90,7 @@ class DoorTest {
       return new Who(db.here(), new PersonId(person));
     }
 
-    /** Referred by the police. */
+    /** Refers a case as the police. */
     String refer() {
       Command.Refer referral =
           new Command.Refer(
@@ -147,7 +147,7 @@ class DoorTest {
     return new Command.DeclareConflict(new PersonId(person), "A relative.");
   }
 
-  /** The lists agree with the doorway, person by person and case by case. */
+  /** Asserts that the lists match the access check for every person and case. */
   private static void agree(Town at, List<String> references) {
     for (String person : PEOPLE) {
       List<String> open = references.stream().filter(r -> at.opens(person, r)).sorted().toList();
@@ -195,7 +195,7 @@ class DoorTest {
     Town after = at.later(Duration.ofDays(7));
     assertFalse(after.opens("head", references.get(2)));
     agree(after, references);
-    // they follow from the journal alone
+    // they can be rebuilt from the journal alone
     for (String reference : references) {
       String id = db.get(tx -> tx.cases().byReference(db.here(), reference)).orElseThrow().id();
       CaseOpenings kept = db.get(tx -> tx.parties().of(db.here(), id));
@@ -370,14 +370,14 @@ class DoorTest {
     assertEquals(1, shown(at, "head", id));
     assertEquals(1, at.casework().lists().meetings(at.who("head")).get(0).items());
     assertFalse(at.opens("head", one));
-    // the same as of an item that there is not
+    // the same response as for an unknown item
     assertEquals(
         at.meets("head", id, new Command.Invite("no-such-item", new PersonId("clerk"))),
         assertInstanceOf(
             Outcome.Refused.class,
             at.meets("head", id, new Command.Invite(first, new PersonId("clerk")))));
     assertEquals(0, shown(at.later(Duration.ofDays(8)), "head", id), "its day is over");
-    // an interest at the item closes the case, and the other item stays
+    // declaring an interest in the item removes access to its case; the other item stays visible
     done(at.meets("nurse", id, new Command.DeclareInterest(first, new PersonId("nurse"))));
     assertEquals(1, shown(at, "nurse", id));
     assertEquals(1, at.casework().lists().meetings(at.who("nurse")).get(0).items());
@@ -390,7 +390,7 @@ class DoorTest {
             at.meets("nurse", id, new Command.DeclareInterest(first, new PersonId("nurse")))));
   }
 
-  /** How many items show, and that nothing in the history speaks of others. */
+  /** Returns the number of visible items, asserting that the history mentions no others. */
   private static int shown(Town at, String person, String meeting) {
     MeetingView view = at.meeting(person, meeting);
     Set<String> items =

@@ -35,7 +35,7 @@ class DraftsTest {
     return new Casework(db.store(), POLICIES, () -> TestStore.NOW);
   }
 
-  /** Ann and Ben run the partnership. */
+  /** Ann and Ben are the business unit. */
   private static Who person(TestStore db, String id) {
     new FirstPeople(db.store(), POLICIES, () -> TestStore.NOW)
         .appoint(db.here(), List.of(runs("ann"), runs("ben")));
@@ -134,7 +134,7 @@ class DraftsTest {
     assertInstanceOf(Outcome.NotFound.class, does(db, ann, away));
   }
 
-  /** As commands of earlier releases left them. */
+  /** Uses drafts as commands of earlier releases left them. */
   @Test
   void says_why_it_may_be_left_over(TestStore db) {
     Who ann = person(db, "ann");

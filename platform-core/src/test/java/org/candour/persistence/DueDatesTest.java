@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("What is due")
+@DisplayName("The deadline projection")
 class DueDatesTest {
   private static final Instant NOW = TestStore.NOW;
 
@@ -64,7 +64,7 @@ class DueDatesTest {
     List<String> references = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
       String id = db.openCase(db.here());
-      // many at the same instant, so that the place of a page is more than a time
+      // many rows share a timestamp, so the cursor needs more than the time
       replace(db, id, List.of(due("a", i / 10), due("b", 9)));
       references.add(db.get(tx -> tx.cases().byId(db.here(), id)).orElseThrow().reference());
     }
@@ -123,7 +123,10 @@ class DueDatesTest {
         List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), 9)));
   }
 
-  /** A page reads what it shows, however many cases are open: counted by the server itself. */
+  /**
+   * A page reads only the rows it shows, however many cases are open. Measured with the server's
+   * own counters.
+   */
   @Test
   void costs_as_much_at_twenty_thousand_open_cases_as_at_one_thousand(TestStore db) {
     DueFilter all = DueFilter.overdueAt(NOW.plus(Duration.ofDays(365)));
@@ -144,7 +147,10 @@ class DueDatesTest {
     sameAs(countedMineAtOneThousand, readToCount(db, mine));
   }
 
-  /** The figures of a work list: up to so many, and that there are more. */
+  /**
+   * Measures the rows read for a work list's count, which is capped and reports only that there are
+   * more.
+   */
   private static long readToCount(TestStore db, DueFilter filter) {
     return db.get(
         tx -> {
@@ -163,7 +169,10 @@ class DueDatesTest {
         atOneThousand + " rows read at 1,000 cases, " + atTwentyThousand + " at 20,000");
   }
 
-  /** Sits on the panel that every second case goes to, among them all that leads 6 and 8 owe. */
+  /**
+   * The user sits on the panel that handles every second case, including all those owed by leads 6
+   * and 8.
+   */
   private static final OpenTo MEMBER = TestStore.of("body:panel@1", "agency:police", "person:sam");
 
   private static long rowsRead(TestStore db, OpenTo to, DueFilter filter) {

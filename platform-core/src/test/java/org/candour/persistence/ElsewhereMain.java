@@ -10,16 +10,16 @@ import org.candour.casework.store.StoredEntry;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Writes entries and reads them back as a service would that runs in another time zone. A process
- * of its own, since the libraries on the way remember the zone they began in.
+ * Writes entries and reads them back as a service in another time zone would. It runs as a separate
+ * process because the libraries involved cache the zone at startup.
  */
 final class ElsewhereMain {
   private ElsewhereMain() {}
 
   /**
-   * What is read back, line by line.
+   * Runs the process and returns the lines it read back.
    *
-   * @param instants when each was recorded, by its subject
+   * @param instants the recording time of each entry, keyed by subject
    */
   static List<String> run(String zone, TestStore db, String day, Map<String, String> instants)
       throws Exception {

@@ -18,7 +18,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A MariaDB of the tests' own, below {@code target}, on a free port of this machine only. */
+/**
+ * An embedded MariaDB for tests, stored under {@code target} and listening on a free local port.
+ */
 record EmbeddedServer(DB db) {
   private static final String PASSWORD = "owner of the tests";
 
@@ -26,9 +28,9 @@ record EmbeddedServer(DB db) {
     return start("");
   }
 
-  /** Another one of this process. */
+  /** Starts an additional server for this process. */
   static DatabaseServer start(String which) {
-    // a folder of its own for each run, since two builds may run at once; it is removed at the end
+    // A separate directory per run, because builds may run concurrently. It is deleted at the end.
     String name = "database-" + ProcessHandle.current().pid() + which;
     Path home = Path.of("target", name).toAbsolutePath();
     try {
@@ -48,12 +50,12 @@ record EmbeddedServer(DB db) {
     }
   }
 
-  /** One process at a time: the first of them unpacks the programs, for all. */
+  /** Installs under a file lock: the first process unpacks the binaries for all the others. */
   private static DB laidOut(DBConfigurationBuilder settings)
       throws IOException, ManagedProcessException {
     Path lock = Path.of("target", "database-program.lock");
     try (FileChannel file = FileChannel.open(lock, CREATE, WRITE)) {
-      file.lock(); // until the file is closed
+      file.lock(); // released when the file is closed
       return DB.newEmbeddedDB(settings.build());
     }
   }
@@ -71,7 +73,7 @@ record EmbeddedServer(DB db) {
     settings.addArg("--init-file=" + init(home));
     settings.addArg("--bind-address=127.0.0.1");
     settings.addArg("--skip-ssl");
-    // not UTC: what the store keeps must not depend on the server's zone
+    // not UTC: stored values must not depend on the server's time zone
     settings.addArg("--default-time-zone=+05:00");
     settings.addArg("--innodb-buffer-pool-size=128M");
     if (System.getProperty("user.name").equals("root")) {
@@ -80,7 +82,10 @@ record EmbeddedServer(DB db) {
     return settings;
   }
 
-  /** Without this, root may sign in by the socket only, and nobody's empty user comes first. */
+  /**
+   * Writes the init script. Without it, root can connect only by socket and the anonymous user
+   * takes precedence.
+   */
   private static Path init(Path home) throws IOException {
     Path init = home.resolve("init.sql");
     Files.writeString(

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 @DisplayName("An erasure reaches the copies of what is erased")
 class ErasedCopiesTest {
 
-  /** A name or a code is no text: these columns are shorter than any narrative. */
+  /**
+   * Columns for names and codes do not count as free text, because they are shorter than any
+   * narrative.
+   */
   private static final String ROOM_FOR_TEXT =
       "select distinct table_name from information_schema.columns where table_schema = database()"
           + " and table_name <> 'flyway_schema_history' and data_type in ('tinytext', 'text',"

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("A moment after January 2038 is kept as it is")
+@DisplayName("A timestamp after January 2038 is stored unchanged")
 class FarMomentsTest {
   private static final Instant FAR = Instant.parse("2051-07-14T09:15:00.123456Z");
 

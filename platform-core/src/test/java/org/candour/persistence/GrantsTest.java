@@ -27,9 +27,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is granted is compared with what is sent: every call of the port is made once, as {@link
- * TenancyTest} makes them, and each statement that reaches the server says which rights it needs.
- * That the rights written down are those of the user, and no more, is held by {@link SchemaTest}.
+ * Compares the grants with the SQL actually sent. Every repository method is called once, as in
+ * {@link TenancyTest}, and the grants that each statement needs are derived from its text. {@link
+ * SchemaTest} verifies that the database user has exactly the declared grants.
  */
 @OnDatabase
 @DisplayName("The runtime user is granted")
@@ -98,7 +98,7 @@ class GrantsTest {
     }
   }
 
-  /** The rights that one statement needs, written as {@link Rights#lines} writes them. */
+  /** Returns the grants that a statement needs, in the format of {@link Rights#lines}. */
   static Set<String> rights(String sql) {
     Set<String> rights = new TreeSet<>();
     Matcher insert = Pattern.compile("^insert into (\\w+)").matcher(sql);
@@ -151,7 +151,7 @@ class GrantsTest {
     sessions.forget(TestStore.NOW.plusSeconds(1));
   }
 
-  /** Several statements that write columns of one table need one right that names them all. */
+  /** Merges the column grants of each table into one grant that names all the columns. */
   private static Set<String> together(Set<String> rights) {
     Pattern byColumn = Pattern.compile("UPDATE\\(([^)]*)\\) (\\w+)");
     Set<String> all = new TreeSet<>();
@@ -170,7 +170,7 @@ class GrantsTest {
     return all;
   }
 
-  /** By column where that is how it is granted. */
+  /** Returns the update grant, per column if the table is granted that way. */
   private static String update(String table, String set) {
     boolean byColumn =
         Rights.BY_TABLE.getOrDefault(table, Set.of()).stream()
@@ -182,12 +182,12 @@ class GrantsTest {
     return byColumn ? "UPDATE(" + String.join(",", columns) + ") " + table : "UPDATE " + table;
   }
 
-  /** What stands behind each {@code from}, also inside brackets. */
+  /** Returns the tables after each {@code from}, including those in subqueries. */
   private static List<String> tables(String sql) {
     List<String> tables = new ArrayList<>();
     Matcher from = FROM.matcher(sql);
     while (from.find()) {
-      // what stands in brackets has a "from" of its own
+      // a subquery has its own "from"
       for (String one : from.group(1).split("\\(", -1)[0].split(",|\\bjoin\\b", -1)) {
         String table = one.strip().split(" ", -1)[0];
         if (!table.isEmpty()) {

@@ -9,7 +9,7 @@ import org.candour.framework.Framework;
 import org.candour.proof.Octets;
 import org.candour.time.WorkingCalendar;
 
-/** The invented partnership, whatever its text is. */
+/** A stub that returns the fictional partnership's framework for any policy text. */
 record InventedTexts(Framework invented) implements PolicyTexts {
   InventedTexts() {
     this(Northshire.FIRST);

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Somebody who is invited")
+@DisplayName("An invited person")
 class InvitedPeopleTest {
   private static final Instant NOW = TestStore.NOW;
   private static final LocalDate TODAY = LocalDate.of(2026, 1, 14);
@@ -96,7 +96,7 @@ class InvitedPeopleTest {
       return all;
     }
 
-    /** Invites Ben by mail, and gives what his link says. */
+    /** Invites Ben by email and returns the secret from his link. */
     Secret invited(Holding what) {
       done(does(invite("ben@example.org", what, false)));
       return link(mails().get(0));
@@ -138,7 +138,7 @@ class InvitedPeopleTest {
     }
   }
 
-  /** Ann runs the partnership. */
+  /** Ann is the business unit. */
   private static Place begun(TestStore db) {
     Command.Appoint runs =
         new Command.Appoint(

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An application server sets a key store of its own for the whole process. A MySQL server asks for
- * a certificate when it encrypts, and closes the connection on one that it does not know. A server
- * without encryption, as the tests' own, does not ask.
+ * An application server sets its own key store for the whole process. A MySQL server that uses TLS
+ * requests a client certificate and closes the connection if it does not recognise it. A server
+ * without TLS, such as the embedded test server, requests none.
  */
 @OnDatabase
 @DisplayName("With the application server's key store in the process")

@@ -34,8 +34,9 @@ import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A partnership with a record that holds: cases, personal values, signed heads and their copy
- * outside the database. Tests bend it as an administrator who has taken the triggers off.
+ * Test fixture: a partnership with an intact audit trail, made up of cases, personal values, signed
+ * tree heads and their external copy. Tests tamper with it as an administrator who has dropped the
+ * triggers.
  */
 final class Ledger {
   static final Instant BEGAN = TestStore.NOW;
@@ -62,7 +63,7 @@ final class Ledger {
     }
   }
 
-  /** Two cases, the first of four entries, all signed in two heads. */
+  /** Creates two cases, the first with four entries, all covered by two signed tree heads. */
   static Ledger on(TestStore db) {
     Ledger ledger = new Ledger(db);
     ledger.open();
@@ -96,7 +97,7 @@ final class Ledger {
     return new SignedHeads(db.store(), key, folder, InstantSource.fixed(now));
   }
 
-  /** Signs what there is, five minutes later. */
+  /** Advances the clock by five minutes and signs a tree head. */
   SignedHeads.Sealed seal() {
     later(Duration.ofMinutes(5));
     return signing().seal(p);
@@ -129,7 +130,7 @@ final class Ledger {
     return id;
   }
 
-  /** An entry with one personal value; the value's id. */
+  /** Appends an entry with one personal value and returns the value's id. */
   String facts(String id, String name) {
     Octets salt = Octets.utf8("0123456789abcdef");
     Octets content = Octets.utf8("{\"is\":\"text\",\"text\":\"" + name + "\"}");
@@ -151,7 +152,7 @@ final class Ledger {
     return value;
   }
 
-  /** Sam is refused something by this rule. */
+  /** Records that this rule refused a command from Sam. */
   void refuse(String rule) {
     RefusalRow refusal =
         new RefusalRow(TestStore.SAM, now, "Decide", Optional.empty(), List.of(rule), false);
@@ -209,7 +210,7 @@ final class Ledger {
     return db.get(tx -> tx.journals().of(p, id));
   }
 
-  /** The cases, the first opened first. */
+  /** Returns the cases, oldest first. */
   List<String> cases() {
     return db.store()
         .withSql(
@@ -224,7 +225,7 @@ final class Ledger {
     return cases().get(0);
   }
 
-  /** What the command finds, as the runtime user. */
+  /** Runs the verification command as the runtime user. */
   Checked check() {
     return check(folder);
   }
@@ -239,8 +240,8 @@ final class Ledger {
   }
 
   /**
-   * Does it as an administrator who has taken the triggers and the foreign keys off, and puts the
-   * triggers back.
+   * Executes the statements as an administrator, with triggers and foreign keys disabled, then
+   * restores the triggers.
    */
   void bend(String... statements) {
     try (Connection owner = db.server().asOwner();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A letter from a case")
 class LettersTest {
 
-  /** The panel has decided, and the national one is told of such reviews. */
+  /** The panel has decided, and the national panel must be notified of such reviews. */
   private static Casework casework(Panel at) {
     return new Casework(
         at.db().store(),

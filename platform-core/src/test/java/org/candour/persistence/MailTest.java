@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class MailTest {
   private static final Instant NOW = TestStore.NOW;
 
-  /** The panel, in which these people have an address. */
+  /** Sets up the panel and gives these people an email address. */
   private static Panel reached(TestStore db, String... people) {
     Panel panel = Panel.appointed(db);
     for (String person : people) {
@@ -74,7 +74,7 @@ class MailTest {
     return new OutgoingMail(at.db().store(), new Policies(new InventedTexts()), () -> when);
   }
 
-  /** All that goes out at this moment. */
+  /** Returns all emails sent at this time. */
   private static List<WrittenMail> sent(Panel at, Instant when) {
     List<WrittenMail> all = new ArrayList<>();
     OutgoingMail outgoing = outgoing(at, when);
@@ -91,7 +91,7 @@ class MailTest {
     return NOW.plus(Duration.ofMinutes(past));
   }
 
-  /** Who is told what, a line each. */
+  /** Summarises each email as one line with its recipient and content. */
   private static List<String> lines(List<WrittenMail> mails) {
     return mails.stream()
         .flatMap(
@@ -267,7 +267,7 @@ class MailTest {
   }
 
   @Nested
-  @DisplayName("What does not go out")
+  @DisplayName("An email that cannot be sent")
   class NotSent {
     private static WrittenMail next(Panel panel, Instant when) {
       return outgoing(panel, when).next(panel.db().here()).orElseThrow();

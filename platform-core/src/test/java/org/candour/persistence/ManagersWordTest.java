@@ -26,9 +26,11 @@ import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The police answer; the policy has a manager of theirs agree before it goes. */
+/**
+ * The police submit a return, and the policy requires one of their managers to approve it first.
+ */
 @OnDatabase
-@DisplayName("The return of an agency to which a manager agrees first")
+@DisplayName("An agency return that needs a manager's approval")
 class ManagersWordTest {
   private record Asked(TestStore db, Casework casework, String reference) {
     static Asked on(TestStore db) {

@@ -17,9 +17,9 @@ import org.candour.persistence.row.NamedServers;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** On one server it holds by the same table as on a cluster. */
+/** A single server takes the lock through the same table as a cluster. */
 @OnDatabase
-@DisplayName("The tables of a cluster are brought up to date")
+@DisplayName("The schema of a cluster is migrated")
 class MigrationTurnTest {
 
   @Test

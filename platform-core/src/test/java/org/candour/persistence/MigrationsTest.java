@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Nodes are upgraded one after the other, so that both releases work on the tables for a while. */
-@DisplayName("A migration takes nothing from the release before")
+/** Nodes are upgraded one at a time, so two releases share the schema for a while. */
+@DisplayName("A migration is compatible with the previous release")
 class MigrationsTest {
   private static final int FIRST = 39;
   private static final int FIRST_INVISIBLE = 42;
@@ -36,7 +36,7 @@ class MigrationsTest {
     assertEquals(List.of(), all.stream().filter(file -> has(file, TAKES)).toList());
   }
 
-  /** The driver keeps how wide the answer to a statement was, and fails when it has grown. */
+  /** The driver caches the column count of a statement's result and fails if it grows. */
   @Test
   void nor_the_width_of_all_columns_of_a_table() throws Exception {
     assertEquals(

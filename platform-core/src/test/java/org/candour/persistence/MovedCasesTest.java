@@ -41,9 +41,9 @@ import org.candour.time.WorkingCalendar;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Cases that were referred in January, and a second version in force from February. */
+/** Uses cases referred in January and a second version in force from February. */
 @OnDatabase
-@DisplayName("Running cases that go by another version")
+@DisplayName("Open cases migrated to another version")
 class MovedCasesTest {
   private static final Octets SECOND = Octets.utf8("second");
   private static final LocalDate FEBRUARY = LocalDate.of(2026, 2, 1);
@@ -71,7 +71,7 @@ class MovedCasesTest {
         }
       };
 
-  /** The service as it runs from a start to the next. */
+  /** One run of the service, from a start to the next. */
   private record Service(TestStore db, Store store, Casework casework, BehindThePages behind) {
     static Service started(TestStore db, Store store, Instant now) {
       Policies policies = new Policies(TEXTS);
@@ -82,7 +82,7 @@ class MovedCasesTest {
 
     void finish() {
       while (behind.next(db.here(), "node")) {
-        // until nothing is left
+        // until no work remains
       }
     }
   }
@@ -185,7 +185,10 @@ class MovedCasesTest {
     assertFalse(again.casework().moves().next(db.here(), CASES));
   }
 
-  /** What it did until then stands, also where nobody was told. */
+  /**
+   * A store that simulates a node failure. Earlier transactions stay committed, even if
+   * unacknowledged.
+   */
   private record Stopping(Store store, AtomicInteger left) implements Store {
     Stopping(Store store, int after) {
       this(store, new AtomicInteger(after));

@@ -38,7 +38,7 @@ class MovedMeetingTest {
     return new At(Instant.parse(instant));
   }
 
-  /** A case before the panel, and the meeting that is to decide it. */
+  /** A case before the panel and the meeting scheduled to decide it. */
   private record Planned(Panel panel, String reference, String meeting) {
     static Planned on(TestStore db) {
       Panel panel = Panel.appointed(db);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Of the servers that an address names")
+@DisplayName("Of the servers in a JDBC URL")
 class NamedServersTest {
   private static final String USER = "candour_test_named";
 

@@ -51,9 +51,9 @@ class NoticesTest {
     return new Command.DoStep("review-1", step, Optional.empty(), Optional.empty(), answers);
   }
 
-  /** A case of a policy by which a step tells these of it. */
+  /** A case whose policy has a step that notifies these recipients. */
   private record Told(Panel panel, Policies policies, String reference, String step) {
-    /** By the request to the agencies. */
+    /** Uses the request to the agencies as the notifying step. */
     static Told of(TestStore db, List<String> reached, Owner... whom) {
       return by(db, "request", reached, whom);
     }
@@ -98,7 +98,7 @@ class NoticesTest {
       return at(when).cases().on(panel.who(person), reference, command, Terms.now());
     }
 
-    /** The last time that this step was done did not happen. */
+    /** Withdraws the latest completion of this step. */
     void takesBack(String its) {
       long place =
           at(NOW).cases().view(panel.who("manager"), reference).orElseThrow().history().stream()
@@ -121,7 +121,7 @@ class NoticesTest {
       return at(NOW).notices().of(panel.who("manager"), reference).orElseThrow().get(0);
     }
 
-    /** Notices that go out at this moment, but for those to these people. */
+    /** Sends the notices due at this time; delivery to the given people fails. */
     List<WrittenMail> go(Instant when, String... refused) {
       OutgoingMail outgoing = new OutgoingMail(panel.db().store(), policies, () -> when);
       List<WrittenMail> all = new ArrayList<>();
@@ -210,7 +210,7 @@ class NoticesTest {
             .mail()
             .on(told.panel().who("manager"), new Command.SendAgain(mail), Terms.now()));
     assertEquals(List.of("nurse" + line), lines(told.go(minutes(6))));
-    // the service stops here, and goes on the next day
+    // the service stops here and resumes the next day
     Instant tomorrow = NOW.plus(Duration.ofDays(1));
     told.record(tomorrow);
     told.record(tomorrow);

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test on a real database. It may take a {@link TestStore}, of partnerships all its own. The tag
- * keeps it out of {@code deploy/test quick}.
+ * Marks a test that runs on a real database. It may take a {@link TestStore} parameter, which has
+ * partnerships of its own. The tag excludes it from {@code deploy/test quick}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -73,7 +73,7 @@ class OutboxTest {
     assertEquals(List.of(), take(db, LATER.plus(Duration.ofDays(1))));
   }
 
-  /** A server of the database goes, and nobody knows whether what was written stands. */
+  /** A database server fails during commit, so the result is unknown. */
   @Test
   void send_nothing_again_where_the_database_fails_as_it_is_noted(TestStore db) {
     db.knowsSamAndPat(db.here());
@@ -110,7 +110,7 @@ class OutboxTest {
     db.run(
         tx -> {
           all.addAll(tx.outbox().take(db.here(), ready(NOW), LATER));
-          // what the first worker has locked the second passes over
+          // the second worker skips rows that the first has locked
           all.addAll(take(db, NOW));
         });
     all.addAll(take(db, NOW));

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Of an overdue action are told")
+@DisplayName("An overdue action notifies")
 class OverdueActionsTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
 
-  /** What goes out at nine on a day, but for what is due besides. */
+  /** Returns the emails sent at nine on this day, except those about other deadlines. */
   private static List<String> told(TestStore db, Policies policies, LocalDate day) {
     Instant nine = Instant.parse(day + "T09:00:00Z");
     new Casework(db.store(), policies, () -> nine).reminders().put(db.here());

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Notes and tasks of one's own on a case")
+@DisplayName("Private notes and tasks on a case")
 class OwnNotesTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
 
@@ -133,7 +133,7 @@ class OwnNotesTest {
         told(db, Instant.parse("2026-01-21T09:00:00Z")));
   }
 
-  /** What goes out of it on a morning. */
+  /** Returns the task reminders sent at this time. */
   private static List<String> told(TestStore db, Instant when) {
     casework(db, when).reminders().put(db.here());
     OutgoingMail outgoing =

@@ -60,7 +60,7 @@ import org.junit.jupiter.api.Test;
 class PacksTest {
   private static final Vault VAULT = Vault.of(new FileKeys(Octets.of(new byte[32])));
 
-  /** The referral is for the panel, the business unit and whoever referred. */
+  /** The referral is visible to the panel, the business unit and the referrer. */
   private static final Framework RESTRICTED =
       Northshire.having(
           Access.notSet(),
@@ -79,7 +79,7 @@ class PacksTest {
                           Optional.empty(),
                           Optional.empty())))));
 
-  /** A case with a return, and somebody of the council who takes part in it. */
+  /** A case with a return and a participant from the council. */
   private record Ground(Panel panel, String reference, PackOf of) {
     static Ground on(TestStore db) {
       Panel panel = Panel.appointed(db);
@@ -99,7 +99,7 @@ class PacksTest {
       return new Ground(panel, reference, new PackOf.OfReview(reference, "review-1"));
     }
 
-    /** It goes by the time of a later minute. */
+    /** Returns the fixture with its clock advanced by these minutes. */
     Ground later(int minutes) {
       return new Ground(panel.minutes(minutes), reference, of);
     }

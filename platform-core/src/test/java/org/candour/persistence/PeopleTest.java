@@ -109,7 +109,7 @@ class PeopleTest {
     return new FirstPeople.First("Ann Carter", holds(ANN, MANAGER, Map.of()));
   }
 
-  /** Ann runs the partnership. */
+  /** Ann is the business unit. */
   private static Who begun(TestStore db) {
     assertTrue(first(db).appoint(db.here(), List.of(ann())));
     return new Who(db.here(), ANN);
@@ -250,7 +250,7 @@ class PeopleTest {
 
   @Nested
   class Authority {
-    /** So nothing of it has to be read again before the journal has a newer entry. */
+    /** This is why they can be cached until the journal has a newer entry. */
     @Test
     void and_names_change_with_an_entry_only_and_then_at_once_for_whoever_read_them_before(
         TestStore db) {

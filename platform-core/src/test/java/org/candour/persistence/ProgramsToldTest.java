@@ -30,12 +30,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Another program")
+@DisplayName("A webhook subscriber")
 class ProgramsToldTest {
   private static final Instant NOW = TestStore.NOW;
   private static final PartnershipKeys KEYS = new PartnershipKeys(Octets.of(new byte[32]));
 
-  /** A program that is told of what opens for somebody. */
+  /** Registers a webhook for the cases that this person can access. */
   private static Panel telling(TestStore db, String person, String... kinds) {
     Panel panel = Panel.appointed(db);
     tell(db, "c1", person, kinds);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("When two want the same place")
+@DisplayName("When two writers want the same sequence number")
 class RaceTest {
 
   @Test
@@ -32,7 +32,7 @@ class RaceTest {
         () ->
             db.run(
                 tx -> {
-                  // both have read the journal and found it one entry long
+                  // both have read the journal and found one entry
                   tx.journals().of(db.here(), subject);
                   append(db, subject, 2);
                   tx.cases().nextReference(db.here(), 2027);
@@ -43,7 +43,7 @@ class RaceTest {
     assertEquals(1, first);
   }
 
-  /** In a transaction of its own, on another connection. */
+  /** Appends in a separate transaction on another connection. */
   private static void append(TestStore db, String subject, long place) {
     db.run(tx -> tx.journals().append(db.here(), TestStore.entry(subject, place), List.of()));
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Who opened a case")
+@DisplayName("The access log of a case")
 class ReadingsTest {
 
   private static List<ReadRow> page(TestStore db, String subject, int number) {

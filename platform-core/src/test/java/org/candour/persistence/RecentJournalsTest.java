@@ -21,11 +21,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("A case that was read before")
+@DisplayName("A cached case")
 class RecentJournalsTest {
   private static final PersonId MANAGER = new PersonId("manager");
 
-  /** The invented partnership with its manager, as one node of the service sees it. */
+  /** Creates one node of the service for the fictional partnership and its manager. */
   private static Casework node(TestStore db) {
     return new Casework(db.store(), new Policies(new InventedTexts()), () -> TestStore.NOW);
   }

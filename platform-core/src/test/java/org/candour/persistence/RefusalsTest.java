@@ -38,9 +38,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("What was refused")
+@DisplayName("The refusal log")
 class RefusalsTest {
-  /** More time for a limit, which is for the chair of the panel to give. */
+  /** An extension, which only the chair of the panel may grant. */
   private static final Command.OnCase MORE_TIME =
       new Command.Extend(
           "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, 10), "Their father’s funeral.");

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Stands between the store and its server, and can fall silent: what is sent then arrives nowhere,
- * and nobody is told, as when a machine loses its power.
+ * A TCP proxy between the store and its database server. It can drop traffic silently, as when a
+ * machine loses power.
  */
 final class Relay implements AutoCloseable {
   private final ServerSocket door;
@@ -40,12 +40,12 @@ final class Relay implements AutoCloseable {
     silent = true;
   }
 
-  /** What is sent arrives, and is done, and no answer comes back. */
+  /** Forwards requests, so that they are executed, but drops the responses. */
   void loseAnswers() {
     mute = true;
   }
 
-  /** The machine is there again and knows nothing of the connections it had. */
+  /** Simulates a restart: the server is reachable again and has lost its connections. */
   void comeBack() {
     open.forEach(Relay::end);
     open.clear();
@@ -53,7 +53,7 @@ final class Relay implements AutoCloseable {
     mute = false;
   }
 
-  /** Nobody is let in any more. */
+  /** Refuses new connections. */
   void goAway() throws IOException {
     door.close();
     open.forEach(Relay::end);

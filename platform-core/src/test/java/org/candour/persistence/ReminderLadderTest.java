@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("People are reminded on the ladder of the policy")
+@DisplayName("Reminders follow the schedule in the policy")
 class ReminderLadderTest {
   private static final Owner NURSE = new Owner.HolderOf("nurse", "Designated Nurse");
   private static final Owner CHIEF = new Owner.HolderOf("commissioner", "Chief Constable");
@@ -46,7 +46,9 @@ class ReminderLadderTest {
     return new Reminder(days, true, List.of(who), ofThatAgency);
   }
 
-  /** The invented policy with this ladder, and with one of its own for what agencies return. */
+  /**
+   * Builds the fictional policy with this reminder schedule and a separate one for agency returns.
+   */
   private static Framework policy(ReminderLadder whole, Map<String, StepMails> own) {
     Framework its = Northshire.FIRST;
     ReviewType rapid = its.reviews().get("rapid");
@@ -97,7 +99,10 @@ class ReminderLadderTest {
         its.retention());
   }
 
-  /** Who is told what of the return that the police owe by 27 January, by day. */
+  /**
+   * Returns, by day, the recipients and content of reminders about the police return due on 27
+   * January.
+   */
   private static Map<String, List<String>> told(TestStore db, Framework framework) {
     Panel panel = Panel.appointed(db);
     panel.holds("commissioner", "police");

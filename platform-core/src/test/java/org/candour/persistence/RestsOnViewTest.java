@@ -21,7 +21,7 @@ class RestsOnViewTest {
   private static final Command.OnCase RAISED =
       new Command.RaiseDisagreement("review-1", "what-next", "They see it differently.");
 
-  /** The chair of the panel gave more time; the business unit reports it. */
+  /** The business unit reports an extension granted by the chair of the panel. */
   private static Command.OnCase until(int day) {
     return new Command.Extend(
         "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, day), "A funeral.");

@@ -69,7 +69,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @OnDatabase
-@DisplayName("A record that is kept for a time")
+@DisplayName("A record with a retention period")
 class RetentionTest {
   private static final Rule RULE = Rules.rule("NS-N-01", "Records are kept for a time.");
   private static final Retention POLICY =
@@ -83,7 +83,7 @@ class RetentionTest {
   private static final String FIRST_DAY = "2026-01-14";
   private static final String PAST = "2028-02-03";
 
-  /** The business unit at noon of a day. */
+  /** The business unit at noon on a given day. */
   private record Unit(TestStore db, Instant now, Retention policy) {
     static Unit on(TestStore db, String day) {
       return new Unit(db, Instant.parse(day + "T12:00:00Z"), POLICY);
@@ -150,7 +150,7 @@ class RetentionTest {
               .attach(who(), where, file, Terms.now()));
     }
 
-    /** In which tables the word still stands, and how many files still open. */
+    /** Returns the tables that still contain the word, and how many files are still readable. */
     List<String> left(String word) {
       return Stream.of(
               "personal_value where content like ?",
@@ -181,7 +181,7 @@ class RetentionTest {
     void verifies(Path heads) {
       Checked checked =
           db.store().withSql(sql -> RecordCheck.check(sql, db.here(), new HeadsFolder(heads)));
-      // the policy of these tests has no text
+      // the policy in these tests has no source text
       assertEquals(List.of(Fault.Kind.TEXT), checked.faults().stream().map(Fault::kind).toList());
     }
   }
@@ -324,7 +324,7 @@ class RetentionTest {
     assertEquals(List.of(), retention.list(other).orElseThrow().held());
   }
 
-  /** Named on the first day, and here until 2 February 2026. */
+  /** Creates a person who is added on the first day and leaves on 2 February 2026. */
   private static RecordOf.Person left(TestStore db) {
     Unit first = Unit.on(db, FIRST_DAY);
     Command.Appoint manages =

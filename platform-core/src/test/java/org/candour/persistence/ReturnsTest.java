@@ -48,7 +48,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The return of an agency")
 class ReturnsTest {
 
-  /** A case in which the police are asked; an officer and a sergeant answer for them. */
+  /**
+   * A case in which the police are asked for a return, represented by an officer and a sergeant.
+   */
   private record Asked(Panel panel, String reference) {
     static Asked on(TestStore db) {
       Panel panel = Panel.appointed(db);

@@ -35,14 +35,14 @@ import org.candour.time.At;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The panel decided a case at half past ten; what is said at eleven of who was there. */
+/** The panel decided a case at half past ten, and the attendance is corrected at eleven. */
 @OnDatabase
-@DisplayName("When it is said after a decision that somebody was at the meeting otherwise")
+@DisplayName("When attendance is corrected after a decision")
 class SaidOfAMeetingLaterTest {
   private static final Instant TEN = Instant.parse("2026-01-19T10:00:00Z");
 
   record Panel(TestStore db, Instant now) {
-    /** Everybody whom the panel needs holds their post, the day before it meets. */
+    /** Appoints every required panel member, on the day before the meeting. */
     static Panel appointed(TestStore db) {
       Panel before = new Panel(db, TestStore.NOW);
       before.holds("manager", "council");
@@ -96,7 +96,7 @@ class SaidOfAMeetingLaterTest {
     }
   }
 
-  /** A case that the panel decided with everybody there whom it needs. */
+  /** A case that the panel decided with every required member present. */
   record Decided(Panel at, String reference, String meeting) {
     static Decided on(TestStore db) {
       Panel before = Panel.appointed(db);
@@ -166,7 +166,7 @@ class SaidOfAMeetingLaterTest {
       return SaidOfAMeetingLaterTest.done(outcome);
     }
 
-    /** It is reported at eleven. */
+    /** Reports the corrected attendance at eleven. */
     MeetingView otherwise(int since, AttendanceClass as, Mode mode) {
       return at.says(
           meeting, report(since), new Command.AttendOtherwise(arrives("nurse", as, mode)));
@@ -180,7 +180,7 @@ class SaidOfAMeetingLaterTest {
       return view.standing().items().get(0).concluded();
     }
 
-    /** Somebody says that the nurse left. */
+    /** Reports, as this person, that the nurse left. */
     Outcome<MeetingView> by(String person, Terms report) {
       Command.OnMeeting left = new Command.Depart(new PersonId("nurse"));
       return at.casework().meetings().on(at.who(person), "panel", meeting, left, report);

@@ -74,7 +74,7 @@ class SamplesTest {
     }
   }
 
-  /** A partnership with its people, at an instant. */
+  /** A partnership with its people, at a fixed time. */
   private record Town(TestStore db, Instant now) {
     static Town staffed(TestStore db) {
       Town at = new Town(db, TestStore.NOW);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("The schema")
 class SchemaTest {
-  /** The tables that no partnership owns, and why. */
+  /** The tables that belong to no partnership, with the reason. */
   private static final Map<String, String> OF_THE_SERVICE =
       Map.of(
           "restored", "a backup is of all partnerships, and so is taking it in",
@@ -161,7 +161,7 @@ class SchemaTest {
                     DatabaseServer.RUNTIME,
                     DatabaseServer.RUNTIME_PASSWORD));
     boolean logs = names(db, "select 'on' where @@global.log_bin = 1").contains("on");
-    // where nothing is logged, the owner gets as far as the rights, which it may not give
+    // without binary logging, the owner gets as far as the grants, which it may not issue
     assertEquals(logs, stopped.toString().contains("1419"), stopped.toString());
   }
 }

@@ -183,7 +183,7 @@ class SessionsTest {
   }
 
   @Nested
-  @DisplayName("that ended while somebody wrote leaves their form")
+  @DisplayName("that expired while the user was typing saves their form")
   class Kept {
     private final Secret browser = Secret.made();
     private final Map<String, List<String>> fields =

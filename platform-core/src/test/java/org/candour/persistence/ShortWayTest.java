@@ -8,7 +8,7 @@ import org.candour.casework.command.Terms;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How many transactions it takes, the browser tests count on the running service. */
+/** Counts assessments. The browser tests count transactions, on the running service. */
 @OnDatabase
 @DisplayName("To record a step and show the case again")
 class ShortWayTest {

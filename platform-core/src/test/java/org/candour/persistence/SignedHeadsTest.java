@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("The head of a partnership is signed")
+@DisplayName("The tree head of a partnership is signed")
 class SignedHeadsTest {
   private static long counter(Sealed sealed) {
     return sealed.signed().map(s -> s.head().counter()).orElse(0L);

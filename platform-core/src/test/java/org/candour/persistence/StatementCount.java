@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sits in the driver and notes each statement on rows that goes to the server on this thread. */
+/** A JDBC driver interceptor that records each data statement sent to the server on this thread. */
 public class StatementCount implements QueryInterceptor {
   private static final ThreadLocal<List<String>> SENT = ThreadLocal.withInitial(ArrayList::new);
 

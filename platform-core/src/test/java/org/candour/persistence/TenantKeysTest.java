@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * What {@link SchemaTest} holds of first columns is completed here: nothing else in the schema may
- * lead around the partnership. Whatever is left out stands in a list, with its reason.
+ * Complements the leading-column checks of {@link SchemaTest}: nothing else in the schema may
+ * bypass tenant isolation. Each exception is listed with its reason.
  */
 @OnDatabase
-@DisplayName("No key and no reference leads around the partnership")
+@DisplayName("No index or foreign key bypasses tenant isolation")
 class TenantKeysTest {
-  /** Tables without a partnership, with all that they hold: none of it is of a case. */
+  /** Tables without a partnership column, with all their columns. None contains case data. */
   private static final Map<String, Set<String>> OF_THE_SERVICE =
       Map.of(
           "lease",
@@ -34,13 +34,16 @@ class TenantKeysTest {
           "sign_in_session",
           Set.of("id", "person", "started_at", "seen_at", "ended_at", "ticket"));
 
-  /** Indexes that do not begin with the partnership, and why. */
+  /** Indexes that do not begin with the partnership, with the reason. */
   private static final Map<String, String> NOT_BY_PARTNERSHIP =
       Map.of(
           "appointment.appointment_partnerships",
           "where a person may go is asked before any partnership is known; it answers with ids");
 
-  /** Columns that name a row elsewhere and are no reference, and why. None leads to a case. */
+  /**
+   * Columns that refer to another row without a foreign key, with the reason. None refers to a
+   * case.
+   */
   private static final Map<String, String> NAMES_WITHOUT_REFERENCE =
       Map.of(
           "sign_in_session.person", "somebody signs in before any partnership is known",
@@ -55,7 +58,7 @@ class TenantKeysTest {
               "as it was asked for, which need not exist; nothing is looked up by it",
           "reading.subject", "as it was asked for, which need not exist");
 
-  /** By what a column is called when it names a row of another table. */
+  /** Recognises, by name, the columns that refer to a row of another table. */
   private static final Map<String, String> NAMES =
       Map.of(
           "subject", "subject",

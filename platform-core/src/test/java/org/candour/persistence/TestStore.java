@@ -28,7 +28,7 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** A store with two open partnerships that no other test uses, and the rows tests put into it. */
+/** A store with two open partnerships that no other test uses, with factories for test rows. */
 public record TestStore(
     DatabaseServer server, OpenStore store, PartnershipId here, PartnershipId there) {
   private static final AtomicLong IDS = new AtomicLong();
@@ -36,7 +36,7 @@ public record TestStore(
   public static final PersonId SAM = new PersonId("sam");
   public static final PersonId PAT = new PersonId("pat");
 
-  /** Sam and Pat are known in a partnership. */
+  /** Adds Sam and Pat to a partnership. */
   public void knowsSamAndPat(PartnershipId p) {
     run(
         tx -> {
@@ -87,7 +87,7 @@ public record TestStore(
     return store.inTransaction(work);
   }
 
-  /** Ids as the product makes them: 26 characters that sort by time. */
+  /** Returns an id in the product's format: 26 characters that sort by time. */
   static String id() {
     return "01TEST%020d".formatted(IDS.incrementAndGet());
   }
@@ -131,10 +131,10 @@ public record TestStore(
         "a calendar");
   }
 
-  /** Somebody of the business unit: every case opens for them that is not kept from them. */
+  /** The access scope of a business unit member: every case from which they are not excluded. */
   public static final OpenTo ALL = new OpenTo(SAM, true, Set.of(), LocalDate.of(2026, 1, 14));
 
-  /** Somebody who opens what concerns these parties. */
+  /** Returns the access scope of a user who can access the cases of these parties. */
   public static OpenTo of(String... parties) {
     return new OpenTo(SAM, false, Set.of(parties), ALL.day());
   }
@@ -143,12 +143,12 @@ public record TestStore(
     return new DueRow(Optional.of("review"), rule, "scope", "lead", 0, "1@" + at, at, "due");
   }
 
-  /** That Sam opened a case, in the capacity of a clerk. */
+  /** Returns an access log row: Sam viewed a case as a clerk. */
   static ReadRow read(String id, String subject) {
     return new ReadRow(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
   }
 
-  /** A refusal as it was kept before there was a chain of them: Sam wanted to decide. */
+  /** Inserts a refusal in the legacy, unchained form: Sam tried to record a decision. */
   void refusedBefore(String subject, String rules) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
@@ -165,7 +165,7 @@ public record TestStore(
     }
   }
 
-  /** Until when a case of theirs opened for everybody of an agency, as a migration notes it. */
+  /** Sets when agency-wide access to the partnership's cases ended, as a migration does. */
   void everybodyUntil(Instant end) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
@@ -178,8 +178,8 @@ public record TestStore(
     }
   }
 
-  /** A case with one entry, as opening one writes it. */
-  /** As a case was kept before it was kept whom it is about. */
+  /** Creates a case with one entry, as opening a case does. */
+  /** Clears the case's subject, as in rows that predate that projection. */
   void forgetWho(String id) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update("update review_case set about = null where id = ?", id);
@@ -188,7 +188,7 @@ public record TestStore(
     }
   }
 
-  /** As if the case had ended. */
+  /** Marks the case as ended. */
   void conclude(String id) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update("update review_case set status = 'concluded' where id = ?", id);

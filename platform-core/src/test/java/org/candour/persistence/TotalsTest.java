@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("What there is to do in all partnerships together")
+@DisplayName("Queue totals across all partnerships")
 class TotalsTest {
 
   private static Map<String, Long> more(Map<String, Long> before, Map<String, Long> now) {

@@ -69,7 +69,10 @@ class WorkListTest {
     return new DueRow(Optional.of("review-1"), "NS-X", "x", owes, 0, "1@" + at, at, "open");
   }
 
-  /** 60 things that others owe first, then 20 of the manager's post and 10 of the council. */
+  /**
+   * Creates 60 earlier deadlines owed by others, then 20 of the manager's post and 10 of the
+   * council.
+   */
   private static void fill(TestStore db) {
     List<DueRow> rows = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
@@ -111,7 +114,7 @@ class WorkListTest {
     assertEquals(lists.work(who, false, 45).due(), lists.workCapped(who, false, 45).due());
   }
 
-  /** Tasks of one's own come before, among and after what else is due, over several pages. */
+  /** Private tasks fall before, among and after the other deadlines, over several pages. */
   @Test
   void has_what_one_set_oneself_among_the_rest_by_day_and_what_is_overdue_first(TestStore db) {
     Who who = manager(db);

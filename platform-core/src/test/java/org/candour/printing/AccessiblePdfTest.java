@@ -16,7 +16,7 @@ import org.candour.printing.Booklet.Part;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A checker finds nothing against PDF/UA-1 in what the service writes itself")
+@DisplayName("Generated PDFs conform to PDF/UA-1")
 class AccessiblePdfTest {
   private static final Printer PRINTER = new Printer();
   private static final String MARKING = "OFFICIAL-SENSITIVE";
@@ -117,7 +117,7 @@ class AccessiblePdfTest {
     return kept(name, out.toByteArray());
   }
 
-  /** In {@code target/printed}, to be looked at by eye. */
+  /** Saves the PDF in {@code target/printed} for visual inspection. */
   private static byte[] kept(String name, byte[] pdf) throws IOException {
     Files.write(Files.createDirectories(Path.of("target/printed")).resolve(name + ".pdf"), pdf);
     return pdf;

@@ -11,7 +11,10 @@ import org.verapdf.pdfa.PDFAValidator;
 import org.verapdf.pdfa.VeraPDFFoundry;
 import org.verapdf.pdfa.flavours.PDFAFlavour;
 
-/** What a program can find against PDF/UA-1, the standard for accessible PDFs (veraPDF). */
+/**
+ * Checks a PDF against the machine-checkable rules of PDF/UA-1, the standard for accessible PDFs,
+ * using veraPDF.
+ */
 public final class PdfChecker {
   static {
     VeraGreenfieldFoundryProvider.initialise();
@@ -19,7 +22,7 @@ public final class PdfChecker {
 
   private PdfChecker() {}
 
-  /** Each rule that is broken, by its clause and in its words. */
+  /** Returns the clause and message of each violated rule. */
   public static List<String> findings(byte[] pdf) throws IOException {
     try (VeraPDFFoundry vera = Foundries.defaultInstance();
         PDFAParser parser = vera.createParser(new ByteArrayInputStream(pdf), PDFAFlavour.PDFUA_1);

@@ -77,7 +77,9 @@ class PrinterTest {
       }
     }
 
-    /** How dark a page is in a square of 20 points around a point, counted from below. */
+    /**
+     * Checks for ink in a 20-point square around a position measured from the bottom of the page.
+     */
     boolean inkAt(int number, float x, float y) throws IOException {
       try (PDDocument all = Loader.loadPDF(pdf)) {
         BufferedImage page = new PDFRenderer(all).renderImage(number - 1);
@@ -195,7 +197,7 @@ class PrinterTest {
         Printer.NoRoom.class, () -> print(of(2, written("Long", 1, new Passage.Words(text)))));
   }
 
-  /** A page with a black square in its upper left corner, as somebody sees it who reads it. */
+  /** Builds a page that displays a black square in its upper left corner. */
   private static byte[] square(int turn, boolean cut) throws IOException {
     try (PDDocument file = new PDDocument()) {
       PDPage page = new PDPage(new PDRectangle(0, 0, 400, 600));
@@ -233,7 +235,7 @@ class PrinterTest {
                 attached("Cut.pdf", "application/pdf", square(0, true))));
     assertEquals(List.of(3, 4, 5), made.places().stream().map(Place::first).toList());
     assertTrue(made.page(4).contains("Turned.pdf"));
-    // each is as large as there is room, and in the middle
+    // each page is scaled to fit and centred
     assertTrue(made.inkAt(3, 75 + 25, 763 - 25), "plain");
     assertTrue(made.inkAt(4, 40 + 25 + 6, 516 - 25), "turned");
     assertTrue(made.inkAt(5, 75 + 25, 763 - 25), "cut");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The check of an exported case")
+@DisplayName("Verification of an exported case")
 class ExportCheckTest {
   private static final String CASE = "case-1";
   private static final String BODY = "zbody";
@@ -53,7 +53,10 @@ class ExportCheckTest {
     return Export.read(zip(Set.of(), Optional.of(4L))).files();
   }
 
-  /** The export as the service makes it, with these places of the case withheld. */
+  /**
+   * Builds the export as the service does, withholding the case entries with these sequence
+   * numbers.
+   */
   private byte[] zip(Set<Long> withheld, Optional<Long> decision) {
     LeafTree tree = shire.tree();
     List<Shown> entries = new ArrayList<>();
@@ -190,7 +193,10 @@ class ExportCheckTest {
 
   @Nested
   class Finds_each_file_that_is_bent {
-    /** Signed anew by somebody with the key of the service: what is left is what the head says. */
+    /**
+     * Alters a file and re-signs the export with the service's key, so that only the tree head can
+     * reveal the change.
+     */
     private Checked bent(String name, UnaryOperator<String> bend) {
       Map<String, Octets> files = new LinkedHashMap<>(files());
       files.put(name, Octets.utf8(bend.apply(files.get(name).utf8())));

@@ -12,7 +12,7 @@ import org.candour.journal.Chain;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A signed head")
+@DisplayName("A signed tree head")
 class HeadTest {
   private static final Octets HASH = Octets.of(new byte[32]);
   private static final Head HEAD =
@@ -78,7 +78,7 @@ class HeadTest {
 
   @Test
   void is_signed_as_RFC_8032_has_it() {
-    // the first test vector of its section 7.1, its seed in PKCS #8
+    // the first test vector of section 7.1, with its seed in PKCS #8
     byte[] prefix = Octets.hex("302e020100300506032b657004220420").array();
     byte[] seed =
         Octets.hex("9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60").array();

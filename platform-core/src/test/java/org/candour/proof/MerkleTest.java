@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A Merkle tree as RFC 6962 has it")
+@DisplayName("An RFC 6962 Merkle tree")
 class MerkleTest {
-  /** The leaves that implementations of Certificate Transparency are tried with. */
+  /** The test leaves used by Certificate Transparency implementations. */
   private static final List<String> LEAVES =
       List.of(
           "",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The check of a partnership's record")
+@DisplayName("Verification of a partnership's audit trail")
 class PartnershipCheckTest {
   private final Shire shire = new Shire();
 
@@ -415,7 +415,9 @@ class PartnershipCheckTest {
     }
   }
 
-  /** Whoever kept a copy of the heads from before it sees why theirs are not there any more. */
+  /**
+   * A verifier who kept a copy of the heads from before the restore is told why some are missing.
+   */
   @Nested
   class In_a_database_that_was_restored_from_a_backup {
     private List<SignedHead> both = List.of();
@@ -500,7 +502,10 @@ class PartnershipCheckTest {
           "Signed head 2: is another one than outside the database.");
     }
 
-    /** Somebody who can write to the database alone has it signed first, and then cuts it back. */
+    /**
+     * An attacker with write access to the database alone has the restore entry signed first and
+     * then truncates the audit trail.
+     */
     @Test
     void believes_no_entry_that_was_written_ahead() {
       shire.saysRestored(3, 99, "00ff");

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.candour.form.Part;
 
-/** A small partnership in memory, written as the service writes, that tests may then bend. */
+/**
+ * The in-memory audit trail of a small partnership, in the format that the service writes, for
+ * tests to tamper with.
+ */
 final class Shire implements Holdings {
   static final String NAME = "northshire";
   static final Instant BEGAN = Instant.parse("2026-01-14T09:15:00Z");
@@ -43,7 +46,7 @@ final class Shire implements Holdings {
     texts.add(new Text(Leaf.ofText(kind, 1, Sha256.of(text.raw())), text));
   }
 
-  /** A case with its opening and some facts. */
+  /** Creates a case with its opening entry and some facts. */
   String open(int number) {
     String id = "case-" + number;
     String reference = "NS-2026-000" + number;
@@ -56,7 +59,7 @@ final class Shire implements Holdings {
     return id;
   }
 
-  /** Facts with one personal value. */
+  /** Appends a facts entry with one personal value. */
   void facts(String id, String name, int place) {
     Octets salt = Octets.utf8("0123456789abcdef" + place);
     Octets content = Octets.utf8("{\"is\":\"text\",\"text\":\"" + name + "\"}");
@@ -103,7 +106,7 @@ final class Shire implements Holdings {
     return new Row(id, place, 1, previous, hash, Optional.of(content), Said.of(content).columns());
   }
 
-  /** A signed head over all there is. */
+  /** Signs a tree head over everything so far. */
   void sign() {
     signWith(key);
   }
@@ -147,14 +150,14 @@ final class Shire implements Holdings {
                 by.known().id())));
   }
 
-  /** Takes every head away, to sign anew. */
+  /** Removes all heads, so that they can be signed again. */
   void forgetHeads() {
     heads.clear();
     leaves.clear();
     newest.clear();
   }
 
-  /** As a backup has it that was made when this head was the newest. */
+  /** Rolls back to a backup taken when this head was the newest. */
   void restore(long counter) {
     heads.removeIf(h -> h.head().counter() > counter);
     leaves.removeIf(l -> l.counter() > counter);
@@ -172,7 +175,7 @@ final class Shire implements Holdings {
     numbers.put(2026, (long) references.size());
   }
 
-  /** What the service writes into the partnership's own journal after that. */
+  /** Appends the entry that the service writes to the partnership's journal after a restore. */
   void saysRestored(long kept, long lost, String hash) {
     journals.put("own", new Journal("own", "partnership", Optional.empty(), Optional.empty()));
     append(
@@ -202,7 +205,7 @@ final class Shire implements Holdings {
     return PartnershipCheck.of(this, outside);
   }
 
-  /** What a copy outside the database would hold now. */
+  /** Returns what an external copy would contain now. */
   Outside copy() {
     return Outside.of(List.copyOf(heads), Optional.of(List.copyOf(keys)));
   }
@@ -232,7 +235,7 @@ final class Shire implements Holdings {
     return texts;
   }
 
-  /** One journal at a time, in two parts where it has more than one entry. */
+  /** Returns one journal at a time, in two parts if it has more than one entry. */
   @Override
   public List<Part> next() {
     if (!reading) {

@@ -41,7 +41,7 @@ class ShareOfFilledTest {
         filled);
   }
 
-  /** So many of the five and of the seven are held by somebody. */
+  /** Sets how many of the five statutory and seven other seats are filled. */
   private static Filled filled(int statutory, int others) {
     Table table = Table.of(ALL.toArray(Attendee[]::new));
     Map<String, Integer> people = new HashMap<>();

@@ -11,13 +11,13 @@ import org.candour.body.SeatTerms;
 import org.candour.tenancy.PersonId;
 
 /**
- * People round a table, for tests: a member of an agency in that agency's seat, unless said
- * otherwise.
+ * Factory methods for test attendees. By default an attendee is a member in their own agency's
+ * seat.
  */
 public final class Someone {
   private Someone() {}
 
-  /** A member in the room, in their agency's own seat of one place. */
+  /** Creates a member who attends in person, in their agency's one-place seat. */
   static Attendee member(String agency, String... agencyTags) {
     return new Attendee(
         new PersonId(agency + "-member"),
@@ -78,13 +78,13 @@ public final class Someone {
         one.terms());
   }
 
-  /** The same seat on other terms. */
+  /** Copies the attendee with different seat terms. */
   public static Attendee onTerms(Attendee one, int places, boolean counts, boolean votes) {
     return terms(
         one, new SeatTerms(one.terms().name(), one.terms().agency(), places, counts, votes));
   }
 
-  /** Sent by another agency to sit in this seat. */
+  /** Copies the attendee as a proxy sent by another agency. */
   static Attendee proxyFrom(String agency, Attendee one) {
     return new Attendee(
         new PersonId(agency + "-proxy"),
@@ -103,7 +103,7 @@ public final class Someone {
     return Stream.concat(some, others).toList();
   }
 
-  /** So many members, each in a seat of their own. */
+  /** Creates this many members, each in a separate seat. */
   static Stream<Attendee> members(int count, String name, String... seatTags) {
     return Stream.iterate(1, i -> i + 1).limit(count).map(i -> inSeat(name + " " + i, seatTags));
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Stockport and Kent: silence is not borrowed")
+@DisplayName("Stockport and Kent: an unset quorum is not borrowed from elsewhere")
 class StockportAndKentQuorumTest {
 
   @Nested

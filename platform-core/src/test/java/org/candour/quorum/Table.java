@@ -11,10 +11,10 @@ import org.candour.quorum.vote.Vote;
 import org.candour.quorum.vote.VoteVerdict;
 import org.candour.quorum.vote.Voting;
 
-/** A body with one seat for each of its people, who is there, and how they vote. For tests. */
+/** Test fixture: a body with one seat per person, its attendees and their votes. */
 public record Table(List<Seat> seats, List<Attendee> present, List<Vote> votes) {
 
-  /** A body of these people, all present. */
+  /** Creates a body of these members, all present. */
   public static Table of(Attendee... members) {
     List<Seat> seats = Stream.of(members).flatMap(one -> seat(one).stream()).toList();
     return new Table(seats, List.of(members), List.of());

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The word that somebody meant")
+@DisplayName("A spelling suggestion")
 class NearestTest {
   private static final List<String> KNOWN =
       List.of("after", "by", "for", "must meet", "no-conflict", "notice", "police", "step");

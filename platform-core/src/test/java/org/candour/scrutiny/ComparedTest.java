@@ -74,7 +74,7 @@ class ComparedTest {
     return Compared.of("northshire", "Northshire", all).get(0);
   }
 
-  /** So many reviews, decided on day 10 and one day later each, so many of them late. */
+  /** Creates reviews decided on consecutive days from day 10, the given number of them late. */
   private static List<ReviewFigures> reviews(int count, int late) {
     return IntStream.range(0, count)
         .mapToObj(i -> review(Map.of(Stage.DECIDED, 10L + i), i < late ? 1 : 0))

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("What only one browser holds")
+@DisplayName("A browser's secret")
 class SecretTest {
   private static final Octets TEXT = Octets.utf8("Alex was seen on Monday");
 
@@ -52,7 +52,7 @@ class SecretTest {
   }
 
   @Nested
-  @DisplayName("seals so that what was sealed")
+  @DisplayName("encrypts so that the ciphertext")
   class Sealed {
     private final Secret secret = Secret.made();
     private final Octets sealed = Seal.of(secret, "text", "about").close(TEXT);

@@ -10,11 +10,11 @@ import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 
-/** A workbook as another program reads it. */
+/** Reads a generated workbook back with an independent library. */
 public final class ReadBack {
   private ReadBack() {}
 
-  /** The rows of one of its sheets. A day is a number there. */
+  /** Returns the rows of one sheet. Dates appear as serial numbers. */
   public static List<List<String>> rows(Spreadsheet.Content content, int sheet) throws IOException {
     try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(file(content)))) {
       return book.getSheet(sheet).orElseThrow().read().stream().map(ReadBack::cells).toList();

@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("At least so long before")
+@DisplayName("A minimum gap between two events")
 class AtLeastBeforeTest {
 
   @Test

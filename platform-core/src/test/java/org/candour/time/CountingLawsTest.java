@@ -14,7 +14,10 @@ import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every date and every amount, tried on a thousand of each, the same each time. */
+/**
+ * Property tests for working-day arithmetic, each run on a thousand dates and amounts from a fixed
+ * seed.
+ */
 @DisplayName("Counting working days, from any day and for any amount")
 class CountingLawsTest {
 

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The Learning and Improvement Framework: chained clocks, a window, and two limits on one thing.
+ * Dates from the Learning and Improvement Framework: chained time limits, a window, and two limits
+ * on one step.
  */
 @DisplayName("The dates of Dudley")
 class DudleyDatesTest {

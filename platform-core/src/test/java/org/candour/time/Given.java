@@ -12,14 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The words the tests of this package are written in. Dates carry their day of the week, as people
- * write them, and are refused when it is wrong.
+ * Factory methods for date and time-limit tests. Dates are written with their day of the week, and
+ * parsing fails if that day is wrong.
  */
 final class Given {
 
-  /**
-   * The bank holidays of England and Wales from 2025 to 2027, copied by hand from those published.
-   */
+  /** The published bank holidays of England and Wales from 2025 to 2027, hard-coded. */
   static final WorkingCalendar ENGLAND_AND_WALES =
       new WorkingCalendar("england-and-wales", 1, published(), day("Fri 31 Dec 2027"));
 
@@ -33,7 +31,7 @@ final class Given {
     return new On(day(text));
   }
 
-  /** A moment by London's clocks. */
+  /** Parses a timestamp in London time. */
   static At at(String text) {
     DateTimeFormatter format = DateTimeFormatter.ofPattern("EEE d MMM uuuu H:mm", Locale.ENGLISH);
     return new At(LocalDateTime.parse(text, format).atZone(Civil.LONDON).toInstant());
@@ -47,7 +45,7 @@ final class Given {
     return new WorkingDays(count, RECEIPT_IS_DAY_0);
   }
 
-  /** The numbered day of a table whose Day 1 is the day of receipt. */
+  /** Returns the limit for a numbered day in a timetable whose Day 1 is the day of receipt. */
   static Limit day(int number) {
     return new WorkingDays(number, RECEIPT_IS_DAY_1);
   }

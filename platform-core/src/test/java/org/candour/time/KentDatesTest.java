@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The Practice Improvement Framework, whose table counts the day of receipt as Day 1. */
+/**
+ * Dates from the Practice Improvement Framework, whose timetable counts the day of receipt as Day
+ * 1.
+ */
 @DisplayName("The dates of Kent")
 class KentDatesTest {
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("On which day and at what time a limit ends, and on which days a thing may not be")
+@DisplayName("The day and time at which a limit ends, and blackout days")
 class LastMomentTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 3, 10);
   private static final WorkingCalendar CALENDAR =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The threshold document and the handbook, with the day of receipt as day 0. */
+/** Dates from the threshold document and the handbook, which count the day of receipt as day 0. */
 @DisplayName("The dates of Milton Keynes")
 class MiltonKeynesDatesTest {
 

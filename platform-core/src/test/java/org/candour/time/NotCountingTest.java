@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A limit that passes over a month")
+@DisplayName("A limit that skips a month")
 class NotCountingTest {
   private static final WorkingCalendar CALENDAR =
       new WorkingCalendar(

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A limit that a law sets")
+@DisplayName("A statutory limit")
 class OfficeDaysCountTest {
   private static final On THURSDAY = new On(LocalDate.of(2026, 12, 17));
   private static final LocalDate CHRISTMAS = LocalDate.of(2026, 12, 25);

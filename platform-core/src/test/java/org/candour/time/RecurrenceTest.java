@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What comes round")
+@DisplayName("A recurrence")
 class RecurrenceTest {
   private static final WorkingCalendar CALENDAR =
       new WorkingCalendar("none", 1, Map.of(), LocalDate.MAX);

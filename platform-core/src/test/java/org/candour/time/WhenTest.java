@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("When a thing happened")
+@DisplayName("The time of an event")
 class WhenTest {
 
   @Nested
@@ -73,7 +73,7 @@ class WhenTest {
   }
 
   @Nested
-  @DisplayName("In a year nobody can mean")
+  @DisplayName("In an implausible year")
   class InAYearNobodyCanMean {
 
     @Test

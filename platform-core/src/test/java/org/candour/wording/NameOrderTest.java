@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Names stand as in a telephone book")
+@DisplayName("Names sort as in a telephone book")
 class NameOrderTest {
   @Test
   void whatever_their_accents_capitals_and_blanks() {

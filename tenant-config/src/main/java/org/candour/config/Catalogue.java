@@ -15,16 +15,16 @@ import org.candour.framework.Framework;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The frameworks that come with the product, by partnership. They are data: {@code
- * frameworks/shipped.txt} lists them, so that another one needs no code. One that does not check
- * fails the build, and fails here loudly.
+ * The frameworks bundled with the product, by partnership. They are listed in {@code
+ * frameworks/shipped.txt}, so adding one needs no code. An invalid one fails the build and throws
+ * here.
  */
 public final class Catalogue {
   private static final String FOLDER = "/frameworks/";
 
   private Catalogue() {}
 
-  /** The partnerships whose frameworks are shipped. */
+  /** Returns the partnerships that have a bundled framework. */
   public static List<PartnershipId> partnerships() {
     return new String(bytes("shipped.txt"), StandardCharsets.UTF_8)
         .lines()
@@ -34,14 +34,14 @@ public final class Catalogue {
   }
 
   /**
-   * An invented partnership, whose framework shows what the language can say. It cannot be opened:
-   * it is not among the partnerships.
+   * Returns a demo partnership whose framework showcases the language. It is not in the list of
+   * partnerships, so it cannot be opened.
    */
   public static PartnershipId example() {
     return new PartnershipId(new String(bytes("example.txt"), StandardCharsets.UTF_8).strip());
   }
 
-  /** The newest version of a shipped framework. */
+  /** Returns the newest version number of a bundled framework. */
   public static int newest(PartnershipId partnership) {
     int version = 1;
     while (there(file(partnership, "framework", version + 1))) {
@@ -50,22 +50,22 @@ public final class Catalogue {
     return version;
   }
 
-  /** The text of a shipped framework in its newest version, as it is published. */
+  /** Returns the published text of the newest version. */
   public static byte[] text(PartnershipId partnership) {
     return text(partnership, newest(partnership));
   }
 
-  /** One version of it. What was published once stays as it is. */
+  /** Returns the text of one version. Published versions never change. */
   public static byte[] text(PartnershipId partnership, int version) {
     return bytes(file(partnership, "framework", version));
   }
 
-  /** A shipped framework in its newest version. */
+  /** Parses the newest version. */
   public static Framework framework(PartnershipId partnership) {
     return framework(partnership, newest(partnership));
   }
 
-  /** One version of it. */
+  /** Parses one version. */
   public static Framework framework(PartnershipId partnership, int version) {
     ReadFramework reading = new FrameworkReader().read(text(partnership, version));
     return reading
@@ -73,12 +73,12 @@ public final class Catalogue {
         .orElseThrow(() -> new IllegalStateException(partnership + ": " + words(reading)));
   }
 
-  /** The examples of a shipped framework in its newest version. */
+  /** Returns the examples of the newest version. */
   public static Examples examples(PartnershipId partnership) {
     return examples(partnership, newest(partnership));
   }
 
-  /** Those in one version of it, and those in {@code examples.yaml} beside it. */
+  /** Returns a version's inline examples together with those in its {@code examples.yaml}. */
   public static Examples examples(PartnershipId partnership, int version) {
     ReadFramework reading = new FrameworkReader().read(text(partnership, version));
     Framework framework = reading.framework().orElseThrow();
@@ -95,8 +95,8 @@ public final class Catalogue {
   }
 
   /**
-   * The text of {@code examples.yaml} beside a version. One without it has those of the version
-   * before; empty when there are none.
+   * Returns the text of a version's {@code examples.yaml}, falling back to earlier versions; an
+   * empty string if there is none.
    */
   public static String examplesText(PartnershipId partnership, int version) {
     String beside = file(partnership, "examples", version);
@@ -106,7 +106,7 @@ public final class Catalogue {
     return version > 1 ? examplesText(partnership, version - 1) : "";
   }
 
-  /** All of them, in the order they are listed. */
+  /** Returns all bundled frameworks, in listed order. */
   public static Map<PartnershipId, Framework> all() {
     Map<PartnershipId, Framework> all = new LinkedHashMap<>();
     partnerships().forEach(id -> all.put(id, framework(id)));
@@ -114,7 +114,8 @@ public final class Catalogue {
   }
 
   /**
-   * The first version has no number in its name: {@code framework.yaml}, {@code framework-2.yaml}.
+   * Returns the resource name. Version 1 has no suffix: {@code framework.yaml}, {@code
+   * framework-2.yaml}.
    */
   private static String file(PartnershipId partnership, String what, int version) {
     return partnership.value() + "/" + what + (version == 1 ? "" : "-" + version) + ".yaml";

@@ -11,22 +11,21 @@ import org.candour.config.tree.Tree;
 import org.candour.config.tree.Yaml;
 
 /**
- * A document as people write and save it, written as the language has it: what to store of an
- * upload, so that whoever edits it later finds what was read.
+ * An uploaded document normalised to the framework language. This is the form that is stored, so
+ * that a later editor sees exactly what was parsed.
  *
- * @param text the document
- * @param tree the same as a tree
+ * @param text the normalised text
+ * @param tree its parsed tree
  */
 public record CleanText(String text, Tree tree) {
-  /**
-   * How many lines are mended that only lack quotation marks, and how much is read again for it.
-   */
+  /** Limits on automatic quoting: the lines fixed, and the total characters re-parsed to do so. */
   private static final int MOST_LINES = 100;
 
   private static final long MOST_READ = 10_000_000;
 
   /**
-   * The clean text, or none and the defects that say why. Warnings say what was taken to be meant.
+   * Normalises a document, or returns empty and records the validation errors. Warnings report any
+   * assumptions made.
    */
   public static Optional<CleanText> of(byte[] saved, Defects defects) {
     if (saved.length > Yaml.MOST_BYTES && SavedText.other(saved).isEmpty()) {
@@ -62,13 +61,13 @@ public record CleanText(String text, Tree tree) {
     }
   }
 
-  /** The text without what keeps it from being read, where it is sure what was meant. */
+  /** Fixes syntax errors where the intention is unambiguous. */
   private static Optional<String> mended(String text, Defects found, Defects defects) {
     Optional<String> whole = SavedText.whole(text, defects);
     return whole.isPresent() ? whole : quoted(text, found, defects);
   }
 
-  /** The text with what is lacking round a colon, where only that keeps it from being read. */
+  /** Adds a missing space after a colon, or quotes around a value containing one. */
   private static Optional<String> quoted(String text, Defects found, Defects defects) {
     if (found.all().stream().anyMatch(defect -> defect.is(Unreadable.NO_BLANK))) {
       return SavedText.spaced(text);

@@ -32,7 +32,7 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 import org.candour.time.Counting;
 
-/** Reads the whole of a framework, part by part. */
+/** Parses a whole framework, delegating to the parser of each section. */
 final class FrameworkPart {
   private static final String NOT_KNOWN = "not-known";
 
@@ -114,7 +114,7 @@ final class FrameworkPart {
             p -> known.defects().add(id.place(), Kind.OTHER_PARTNERSHIP, id.text(), p.value()));
   }
 
-  /** By when the partnership means to look at its framework again. That day may have passed. */
+  /** Warns if the date for the framework's next review has passed. */
   private void reviewed(Section root) {
     Optional<Node.Text> by = root.maybe("to be reviewed by");
     Optional<LocalDate> day = by.map(this::day).filter(d -> !d.equals(LocalDate.EPOCH));

@@ -13,18 +13,17 @@ import org.candour.config.tree.Tree;
 import org.candour.framework.Framework;
 
 /**
- * Reads a framework written in YAML 1.2 and checks that it means something. It gives the framework,
- * or every defect at once with its line and column. Whatever the bytes are, it answers within
- * bounded time and memory and throws nothing.
+ * Parses and validates a framework written in YAML 1.2. It returns the framework, or all validation
+ * errors with their lines and columns. For any input it uses bounded time and memory and never
+ * throws.
  */
 public final class FrameworkReader {
 
-  /** Reads one document. */
   public ReadFramework read(byte[] yaml) {
     return read(yaml, Posted.unknown());
   }
 
-  /** Reads one document of which this is known. */
+  /** Reads a document, checking it against the given partnership and date. */
   public ReadFramework read(byte[] yaml, Posted posted) {
     return read(yaml, posted, new Defects());
   }
@@ -35,22 +34,22 @@ public final class FrameworkReader {
         .orElseGet(() -> none(defects));
   }
 
-  /** Reads a document that is a tree already. */
+  /** Reads a document that is already parsed to a tree. */
   public ReadFramework read(Tree tree) {
     return reading(tree, Posted.unknown(), new Defects());
   }
 
-  /** A framework as it reads, checked for form and not for meaning. */
+  /** A framework checked for structure only, without semantic validation. */
   public record Bare(Framework framework, List<Defect> defects) {}
 
-  /** Reads a tree without asking what it means, as one that was bent on purpose is read. */
+  /** Reads a tree without semantic validation, as is needed for deliberately mutated frameworks. */
   public Bare bare(Tree tree) {
     Defects defects = new Defects();
     FrameworkPart part = new FrameworkPart(new PartContext(tree.root(), defects), Posted.unknown());
     return new Bare(Section.read(tree.root(), defects, part::framework), defects.all());
   }
 
-  /** Reads a document of its own with examples of a framework. */
+  /** Reads a separate document of examples for a framework. */
   public ReadFramework examples(Framework framework, byte[] yaml) {
     Defects defects = new Defects();
     Optional<Tree> tree = CleanText.of(yaml, defects).map(CleanText::tree);

@@ -5,20 +5,18 @@ import java.util.Optional;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What is known of a document from outside it.
+ * The context in which a framework document is validated.
  *
- * @param partnership whom it is given for; empty: whomever it says
- * @param today the day it is checked on (Europe/London); empty: what turns on the day is not
- *     checked
+ * @param partnership the partnership it was submitted for; if empty, any is accepted
+ * @param today the current date (Europe/London); if empty, date-dependent checks are skipped
  */
 public record Posted(Optional<PartnershipId> partnership, Optional<LocalDate> today) {
 
-  /** Nothing is known. */
+  /** Returns a context with no partnership or date. */
   public static Posted unknown() {
     return new Posted(Optional.empty(), Optional.empty());
   }
 
-  /** Given for this partnership, on this day. */
   public static Posted to(PartnershipId partnership, LocalDate today) {
     return new Posted(Optional.of(partnership), Optional.of(today));
   }

@@ -17,9 +17,9 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Yaml;
 
 /**
- * The published JSON Schema of a framework, and its parts. A part is one of its {@code $defs} that
- * is closed: a set of keys that refuses every other. What a framework means, the reader says; tests
- * hold the two together.
+ * The published JSON Schema of a framework. A part is a closed definition in its {@code $defs}, one
+ * that rejects unknown keys. The parser defines a framework's meaning, and tests verify that the
+ * two agree.
  */
 public final class PublishedSchema {
   private static final String FILE = "/frameworks/framework.schema.json";
@@ -33,7 +33,7 @@ public final class PublishedSchema {
     below(root, "$defs").forEach(definitions::put);
   }
 
-  /** The schema as it is published: JSON Schema, draft 2020-12. */
+  /** Returns the schema as published (JSON Schema draft 2020-12). */
   public static byte[] text() {
     try (InputStream in = PublishedSchema.class.getResourceAsStream(FILE)) {
       return Objects.requireNonNull(in, FILE).readAllBytes();
@@ -46,7 +46,7 @@ public final class PublishedSchema {
     return new PublishedSchema(Yaml.tree(text(), new Defects()).orElseThrow().root());
   }
 
-  /** The parts by name, in the order of the schema. */
+  /** Returns the parts by name, in schema order. */
   Map<String, Node.Keys> parts() {
     Map<String, Node.Keys> parts = new LinkedHashMap<>();
     definitions.forEach(
@@ -62,7 +62,6 @@ public final class PublishedSchema {
     return schema.at("unevaluatedProperties").isPresent();
   }
 
-  /** The definition of this name. */
   Node.Keys definition(String name) {
     return Objects.requireNonNull(definitions.get(name), name);
   }
@@ -71,12 +70,12 @@ public final class PublishedSchema {
     return root;
   }
 
-  /** The name that a schema refers to, if it does. */
+  /** Returns the name of the definition that a schema refers to, if any. */
   static Optional<String> ref(Node.Keys schema) {
     return text(schema, "$ref").map(ref -> ref.substring(REF.length()));
   }
 
-  /** The schema and every schema that holds, or may hold, at the same place. */
+  /** Returns the schema and every subschema that may apply at the same location. */
   Set<Node.Keys> at(Node.Keys schema) {
     Set<Node.Keys> all = new LinkedHashSet<>();
     gather(schema, all);
@@ -89,7 +88,7 @@ public final class PublishedSchema {
     }
   }
 
-  /** The schemas that this one names, or has as alternatives, for the same place. */
+  /** Returns the schemas that this one references or composes at the same location. */
   Stream<Node.Keys> holding(Node.Keys schema) {
     return Stream.of(
             ref(schema).map(this::definition).stream(),
@@ -100,7 +99,10 @@ public final class PublishedSchema {
         .flatMap(its -> its);
   }
 
-  /** The keys of a part with what each takes. One that several forms have keeps the first. */
+  /**
+   * Returns a part's keys with their schemas. If several alternatives define a key, the first is
+   * used.
+   */
   Map<String, Node.Keys> keys(Node.Keys part) {
     Map<String, Node.Keys> keys = new LinkedHashMap<>();
     at(part)

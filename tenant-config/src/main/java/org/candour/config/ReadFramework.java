@@ -7,11 +7,10 @@ import org.candour.config.example.Examples;
 import org.candour.framework.Framework;
 
 /**
- * What came of reading a framework: the framework with its examples, or every defect it has. Never
- * both, never neither.
+ * The result of reading a framework: either the framework with its examples, or all its validation
+ * errors.
  *
- * @param warnings what should be looked at and stops nothing. They are found only in a document
- *     that reads
+ * @param warnings non-blocking findings, which are reported only for a document that parses
  */
 public record ReadFramework(
     Optional<Framework> framework, Examples examples, List<Defect> defects, List<Defect> warnings) {

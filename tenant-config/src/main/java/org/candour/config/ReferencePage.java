@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
 import org.candour.config.tree.Node;
 
 /**
- * The reference of the framework language, made from its published schema: a section a part; for
- * each key what it takes, whether it is needed, what it is for, and a line as an example.
+ * Generates the reference page of the framework language from its JSON Schema. It has a section for
+ * each part, giving each key's type, whether it is required, its purpose and an example.
  */
 public final class ReferencePage {
   private final PublishedSchema schema = PublishedSchema.read();
 
   private ReferencePage() {}
 
-  /** The page in Markdown. */
+  /** Returns the page as Markdown. */
   public static String markdown() {
     return new ReferencePage().page();
   }
@@ -52,7 +52,7 @@ public final class ReferencePage {
         + "\n";
   }
 
-  /** Needed wherever the part is; needed in one of its forms; or not. */
+  /** Returns whether a key is required always, only in one form of the part, or never. */
   private String needed(Node.Keys part, String key) {
     if (alwaysNeeded(part, key)) {
       return "yes";

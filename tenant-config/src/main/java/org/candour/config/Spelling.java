@@ -12,19 +12,19 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Tree;
 
 /**
- * Spells keys, ids, dates and words of closed sets as the published schema has them, where only
- * capitals, blanks or dashes differ: Word begins each line with a capital, and joins figures with a
- * long dash.
+ * Normalises keys, ids, dates and enumerated values to the schema's spelling where only case,
+ * spaces or dashes differ. This undoes Word's autocorrect, which capitalises each line and puts
+ * long dashes between digits.
  */
 final class Spelling {
   /**
-   * What a document names.
+   * The names in a document.
    *
-   * @param given the names as they will be spelled
-   * @param said all that stands somewhere as a text
+   * @param given the declared names, in normalised spelling
+   * @param said all scalar values in the document
    */
   private record Names(Set<String> given, Set<String> said) {
-    /** Whether a name is meant without the capital that it has at the beginning of its line. */
+    /** Returns whether a key should lose the capital letter it has at the start of its line. */
     boolean means(String key, String small) {
       return said.contains(small) || !said.contains(key);
     }
@@ -32,7 +32,7 @@ final class Spelling {
 
   private record Change(Place place, String was, String is) {}
 
-  /** Read once, when the first document is. */
+  /** A lazy holder, initialised when the first document is read. */
   private static final class Published {
     private static final Spelling SCHEMA = new Spelling(WordForms.of(PublishedSchema.read()));
   }
@@ -47,7 +47,7 @@ final class Spelling {
     return Published.SCHEMA;
   }
 
-  /** The text in the spelling of the schema, if that is another. */
+  /** Returns the normalised text, or empty if nothing changes. */
   Optional<String> spelled(String text, Tree tree) {
     List<Change> changes = new ArrayList<>();
     Set<String> names = new HashSet<>();
@@ -66,7 +66,7 @@ final class Spelling {
     boolean changed = false;
     for (Change change : changes) {
       int at = lines.offset(change.place());
-      int from = text.startsWith(change.was(), at) ? at : at + 1; // behind a quotation mark
+      int from = text.startsWith(change.was(), at) ? at : at + 1; // skip an opening quotation mark
       if (text.startsWith(change.was(), from)) {
         all.replace(from, from + change.was().length(), change.is());
         changed = true;
@@ -75,7 +75,7 @@ final class Spelling {
     return changed ? Optional.of(all.toString()) : Optional.empty();
   }
 
-  /** The names that people gave in this document, as they will be spelled. */
+  /** Collects the names declared in the document, in normalised spelling. */
   private void gather(Node node, WordForms.Form form, Set<String> names, Set<String> said) {
     if (node instanceof Node.Keys keys) {
       keys.entries()

@@ -16,21 +16,21 @@ import org.candour.config.defect.Defect;
 import org.candour.framework.Framework;
 
 /**
- * The frameworks that a new partnership may begin with. They are data: {@code
- * templates/templates.txt} lists them, each with its name and for whom it is.
+ * The framework templates that a new partnership can start from. They are listed in {@code
+ * templates/templates.txt}, each with its name and intended audience.
  */
 public final class TemplateCatalogue {
   private static final String FOLDER = "/templates/";
 
   private TemplateCatalogue() {}
 
-  /** They ship with the service and never change while it runs. */
+  /** A lazy holder. Templates are bundled and never change at run time. */
   private static final class Shipped {
     static final List<PolicyTemplate> ALL =
         text("templates.txt").lines().map(TemplateCatalogue::template).toList();
   }
 
-  /** All of them, the smallest first. */
+  /** Returns all templates, smallest first. */
   public static List<PolicyTemplate> all() {
     return Shipped.ALL;
   }
@@ -40,17 +40,17 @@ public final class TemplateCatalogue {
     return new PolicyTemplate(its[0], its[1], its[2], read(text(its[0] + "/framework.yaml")));
   }
 
-  /** The text of a template as the first version of a partnership. */
+  /** Returns a template's text, filled in as a partnership's first version. */
   public static String begun(String template, FirstVersion its) {
     return filled(text(template + "/framework.yaml"), its);
   }
 
-  /** Its examples, as those of the partnership. */
+  /** Returns a template's examples, filled in for the partnership. */
   public static String examples(String template, FirstVersion its) {
     return filled(text(template + "/examples.yaml"), its);
   }
 
-  /** Notes, order and everything else of the template stay as they are. */
+  /** Replaces the partnership's details, preserving comments, order and all other text. */
   private static String filled(String text, FirstVersion its) {
     String filled = text;
     for (Map.Entry<String, String> one :
@@ -68,7 +68,7 @@ public final class TemplateCatalogue {
     return filled;
   }
 
-  /** A name may hold a colon or a quotation mark, and is no more than a name. */
+  /** Quotes a name so that a colon or quotation mark in it is not parsed as YAML. */
   private static String quoted(String name) {
     return "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
   }

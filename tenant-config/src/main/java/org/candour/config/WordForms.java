@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.config.tree.Node;
 
-/** How the published schema spells what may stand at each place of a document. */
+/**
+ * The canonical spelling of the keys and values that the published schema allows at each position
+ * in a document.
+ */
 final class WordForms {
   private static final Pattern CAPITAL =
       Pattern.compile("\\p{Lu}[\\p{Ll}\\d]*+(?:-[\\p{Ll}\\d]++)*+");
@@ -28,16 +31,16 @@ final class WordForms {
   private static final String ANY_TEXT = "\\S";
 
   /**
-   * What may stand at one place.
+   * The keys and values allowed at one position. Child positions are referred to by id.
    *
-   * @param keys what stands below each key, by the key
-   * @param plain the keys by their plain spelling
-   * @param others what stands below any other key, where people give the names
+   * @param keys the position below each key
+   * @param plain the canonical keys, by normalised spelling
+   * @param others the position below any other key, where the author chooses the names
    * @param ids whether those names are ids
-   * @param items what the items of a list are
-   * @param words the words of closed sets by their plain spelling
-   * @param refers whether a text names something else of the same document
-   * @param patterns how a text is written, where it has a form
+   * @param items the position of a list's items
+   * @param words the enumerated values, by normalised spelling
+   * @param refers whether a text refers to something defined in the same document
+   * @param patterns the patterns for a text, if the schema gives any
    */
   record Form(
       Map<String, String> keys,
@@ -50,14 +53,19 @@ final class WordForms {
       List<Pattern> patterns,
       boolean anyText) {
 
-    /** The same form within one that refers to names: all in it does. */
+    /**
+     * Returns this position nested in {@code other}. Everything inside a reference is also a
+     * reference.
+     */
     Form within(Form other) {
       return refers || !other.refers
           ? this
           : new Form(keys, plain, others, ids, items, words, true, patterns, anyText);
     }
 
-    /** How this key is spelled, if it is another spelling of a known one. */
+    /**
+     * Returns the canonical key, if {@code key} is a variant spelling of a known key or of an id.
+     */
     Optional<String> key(String key) {
       if (keys.containsKey(key)) {
         return Optional.empty();
@@ -68,7 +76,7 @@ final class WordForms {
           : known;
     }
 
-    /** How this word is spelled, if it is another spelling of one that may stand here. */
+    /** Returns the canonical value, if {@code word} is a variant spelling of one allowed here. */
     Optional<String> word(String word) {
       if (words.containsValue(word) || matches(word)) {
         return Optional.empty();
@@ -79,7 +87,7 @@ final class WordForms {
           : Stream.of(bare(straight(word)), bare(small(word))).filter(this::matches).findFirst();
     }
 
-    /** Without the full stop that Word's users put behind it. */
+    /** Strips a trailing full stop, comma or semicolon, which authors used to Word tend to add. */
     private static String bare(String word) {
       return word.length() > 1 && ".,;".indexOf(word.charAt(word.length() - 1)) >= 0
           ? word.substring(0, word.length() - 1)
@@ -91,7 +99,7 @@ final class WordForms {
     }
   }
 
-  /** What stands where a name may stand, and is none. */
+  /** Keywords and phrases that are allowed in place of a reference. */
   private static final Pattern FIXED =
       Pattern.compile(
           "not set|none|yes|no|referral|every agency|each involved agency"
@@ -153,7 +161,7 @@ final class WordForms {
       anyText |= pattern.equals(Optional.of(ANY_TEXT));
       pattern.filter(form -> !form.equals(ANY_TEXT)).map(Pattern::compile).ifPresent(patterns::add);
     }
-    // one text may stand for a list of one, and the other way round
+    // A single text and a one-item list are interchangeable.
     Map<String, String> keys = new LinkedHashMap<>();
     below.forEach((key, its) -> keys.put(key, later(its, open)));
     Map<String, String> plain = new HashMap<>();
@@ -175,7 +183,7 @@ final class WordForms {
     return id(schemas);
   }
 
-  /** By where they stand in the schema: to compare all that is in them would take long. */
+  /** Identifies schemas by their paths, because comparing their content would be slow. */
   private static String id(List<Node.Keys> schemas) {
     return String.join(" ", schemas.stream().map(its -> its.place().path()).toList());
   }
@@ -196,19 +204,25 @@ final class WordForms {
     return schema.at(key).filter(Node.Keys.class::isInstance).map(Node.Keys.class::cast);
   }
 
-  /** A name with only its first letter large, in small letters. */
+  /** Lower-cases a name whose only capital is its first letter; empty for any other name. */
   static Optional<String> withoutCapital(String name) {
     return CAPITAL.matcher(name).matches() ? Optional.of(small(name)) : Optional.empty();
   }
 
-  /** How a reference is spelled, given the names that the document has. */
+  /**
+   * Returns the canonical spelling of a reference, given the names that the document defines; empty
+   * if it needs no change.
+   */
   static Optional<String> reference(String text, Set<String> names) {
     String small = small(text);
     String meant = names.contains(small) || FIXED.matcher(small).matches() ? small : straight(text);
     return names.contains(text) || meant.equals(text) ? Optional.empty() : Optional.of(meant);
   }
 
-  /** An id whose hyphens only look the same, wherever it stands. */
+  /**
+   * Returns the id with Unicode dashes replaced by hyphens; empty if it has none or the result is
+   * not an id.
+   */
   static Optional<String> dashed(String text) {
     return Optional.of(text)
         .filter(its -> DASHES.matcher(its).find())
@@ -216,7 +230,10 @@ final class WordForms {
         .filter(its -> ID.matcher(its).matches());
   }
 
-  /** With ordinary letters, blanks and hyphens. */
+  /**
+   * Normalises to NFKC, removes invisible characters, replaces dashes with hyphens and collapses
+   * whitespace.
+   */
   private static String straight(String word) {
     if (isPlain(word)) {
       return word;
@@ -226,7 +243,7 @@ final class WordForms {
     return BLANKS.matcher(signs).replaceAll(" ").strip();
   }
 
-  /** Whether there is nothing to do, as for nearly every word. */
+  /** Fast path: whether the word is already normalised ASCII, as nearly all are. */
   private static boolean isPlain(String word) {
     for (int i = 0; i < word.length(); i++) {
       char sign = word.charAt(i);
@@ -238,7 +255,6 @@ final class WordForms {
     return true;
   }
 
-  /** The same in small letters. */
   private static String small(String word) {
     return straight(word).toLowerCase(Locale.ROOT);
   }

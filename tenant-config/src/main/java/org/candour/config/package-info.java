@@ -1,6 +1,6 @@
 /**
- * Reads frameworks and keeps the shipped ones. May import the platform core and the packages below
- * it.
+ * Parses frameworks and provides the bundled ones. May depend on the platform core and on its own
+ * subpackages.
  */
 @NullMarked
 package org.candour.config;

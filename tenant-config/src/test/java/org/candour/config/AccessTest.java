@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What a framework can say of who may open a case")
+@DisplayName("Case access rules in a framework")
 class AccessTest {
   private static final String SAID =
       "access: { rule: NS-G-01, answered by: [director], for at most: 2 weeks, declare first: {"

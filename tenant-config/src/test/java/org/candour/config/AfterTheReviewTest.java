@@ -17,10 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Action plans, learning, publication, families, cost and audits need no words of their own: the
- * invented framework in {@code after-the-review.yaml} says them with steps, duties and questions.
+ * Action plans, learning, publication, families, cost and audits need no keywords of their own. The
+ * fictional framework in {@code after-the-review.yaml} expresses them with steps, duties and
+ * questions.
  */
-@DisplayName("What follows a review can be said as policy")
+@DisplayName("Post-review work can be expressed as policy")
 class AfterTheReviewTest {
   private static ReadFramework read() {
     try (InputStream in = AfterTheReviewTest.class.getResourceAsStream("/after-the-review.yaml")) {

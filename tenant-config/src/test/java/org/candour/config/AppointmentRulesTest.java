@@ -105,7 +105,7 @@ class AppointmentRulesTest {
   }
 
   @Nested
-  @DisplayName("Whoever chairs a scrutiny committee does not sit (MK-A-25)")
+  @DisplayName("The chair of a scrutiny committee does not sit (MK-A-25)")
   class Excluded {
     @Test
     void so_they_are_refused_by_that_rule() {
@@ -268,7 +268,7 @@ class AppointmentRulesTest {
   }
 
   @Nested
-  @DisplayName("Who appoints is said at a post or a seat, else at the body")
+  @DisplayName("The appointing authority is set on a post or seat, or else on the body")
   class Appointed_by {
     private final Framework says =
         Forum.with(

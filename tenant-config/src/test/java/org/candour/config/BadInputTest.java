@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Whatever the bytes are, the answer is a list of defects, soon")
+@DisplayName("Any bad input quickly yields a list of validation errors")
 class BadInputTest {
   private static final com.sun.management.ThreadMXBean THREADS =
       (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -205,7 +205,7 @@ class BadInputTest {
     return assertSoon(yaml.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Two seconds of work, and room that a small service has for it. */
+  /** Reads the input within two seconds of work and the memory available to a small service. */
   private static ReadFramework assertSoon(byte[] yaml) {
     return assertTimeoutPreemptively(Duration.ofSeconds(20), () -> measured(yaml));
   }

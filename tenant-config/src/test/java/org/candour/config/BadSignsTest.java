@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Signs, numbers and sizes that no policy needs are defects within two seconds")
+@DisplayName("Characters, numbers and sizes that no policy needs are rejected within two seconds")
 class BadSignsTest {
   @Test
   void a_byte_order_mark_at_the_beginning_is_read_over() {
@@ -109,7 +109,7 @@ class BadSignsTest {
     return soon(yaml.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Two seconds of work, with room for a machine that does other work besides. */
+  /** Reads the input within two seconds of work, with a margin for a busy machine. */
   private static List<Defect> soon(byte[] yaml) {
     return assertTimeoutPreemptively(
         Duration.ofSeconds(10), () -> new FrameworkReader().read(yaml).defects());

@@ -14,9 +14,7 @@ import org.candour.config.defect.Defects;
 import org.candour.config.tree.Node;
 import org.candour.config.tree.Yaml;
 
-/**
- * A framework bent out of shape in one place or more. JSON is YAML, so that is how it is written.
- */
+/** A framework mutated in one or more places. It is written out as JSON, which is valid YAML. */
 final class Bent {
   private static final JsonNodeFactory MAKE = JsonNodeFactory.instance;
 
@@ -29,7 +27,9 @@ final class Bent {
     this.random = random;
   }
 
-  /** A document as JSON in which every text is text, as the reader takes it. */
+  /**
+   * Converts a document to JSON, treating scalars as text in the same way as the framework reader.
+   */
   static JsonNode json(byte[] yaml) {
     return json(Yaml.tree(yaml, new Defects()).orElseThrow().root());
   }
@@ -60,14 +60,14 @@ final class Bent {
     return how;
   }
 
-  /** A key that is not known, somewhere. */
+  /** Adds an unknown key at a random position. */
   void unknownKey() {
     ObjectNode keys = any(ObjectNode.class);
     keys.put("unknown-key", "x");
     how = "unknown-key added to " + cut(keys);
   }
 
-  /** A key left out, somewhere. */
+  /** Removes a random key. */
   void missingKey() {
     ObjectNode keys = any(ObjectNode.class);
     if (!keys.isEmpty()) {
@@ -77,7 +77,7 @@ final class Bent {
     }
   }
 
-  /** A value of another shape, somewhere. */
+  /** Replaces a random value with one of another type. */
   void wrongType() {
     put(
         List.of(
@@ -90,7 +90,7 @@ final class Bent {
             .get(random.nextInt(6)));
   }
 
-  /** A word that is none of any closed set, somewhere. */
+  /** Replaces a random value with a word that belongs to no closed set. */
   void wrongWord() {
     ObjectNode keys = any(ObjectNode.class);
     List<String> texts = new ArrayList<>();
@@ -108,12 +108,12 @@ final class Bent {
     }
   }
 
-  /** Another part of the document, somewhere. */
+  /** Copies another part of the document to a random position. */
   void transplant() {
     put(any(JsonNode.class).deepCopy());
   }
 
-  /** A key under another name, perhaps of another part. */
+  /** Renames a random key, possibly to a key of another section. */
   void renamed() {
     ObjectNode keys = any(ObjectNode.class);
     ObjectNode other = any(ObjectNode.class);
@@ -123,7 +123,7 @@ final class Bent {
     }
   }
 
-  /** A text that means trouble elsewhere. */
+  /** Inserts a string that is known to cause trouble in other software. */
   void nasty(String text) {
     put(MAKE.textNode(text));
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A framework that reads is checked for what it means")
+@DisplayName("A framework that parses is checked semantically")
 class ChecksTest {
   @Nested
   @DisplayName("A step can never begin")
@@ -69,7 +69,7 @@ class ChecksTest {
   }
 
   @Nested
-  @DisplayName("Nobody owns a duty")
+  @DisplayName("A duty has no owner")
   class NobodyOwns {
     @Test
     void when_it_does_not_say_who() {
@@ -122,7 +122,7 @@ class ChecksTest {
   }
 
   @Nested
-  @DisplayName("A ladder blocks amiss")
+  @DisplayName("An escalation path has an invalid block")
   class BlocksAmiss {
     private Small blocking(String block) {
       return Small.with(
@@ -163,7 +163,7 @@ class ChecksTest {
   }
 
   @Nested
-  @DisplayName("Silence can mean nothing")
+  @DisplayName("A no-response rule is invalid")
   class SilenceAmiss {
     private static final String OUTCOMES =
         "{ yes: { name: Agrees, then: goes on }, no: { name: Does not, then: goes back } }";
@@ -201,7 +201,7 @@ class ChecksTest {
   }
 
   @Nested
-  @DisplayName("A review is opened again or ended amiss")
+  @DisplayName("A review is reopened or ended incorrectly")
   class SequelAmiss {
     private Small review(String option) {
       return Small.with("review: A review,", "review: { name: A review, " + option + " },");

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What the field asks of the language, and the keys that carry it. */
-@DisplayName("Each concept of the field")
+/** Maps the concepts that safeguarding practice needs to the framework keys that express them. */
+@DisplayName("Each safeguarding concept")
 class ConceptsTest {
   private record Concept(String id, List<String> keys) {}
 
@@ -27,7 +27,7 @@ class ConceptsTest {
     }
   }
 
-  /** The keys are written "part/key; part/key". */
+  /** Parses a line whose keys have the form "part/key; part/key". */
   private static Concept concept(String line) {
     String[] parts = line.split(",", 3);
     return new Concept(parts[0], List.of(parts[2].split("; ", -1)));

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What these rules do is played by the examples of the invented framework. */
-@DisplayName("A rule that could never be kept, or that nobody keeps, is told when it is written")
+/** Covers validation only. The examples in the fictional framework test what these rules do. */
+@DisplayName("A rule that is unsatisfiable or unenforced is reported when it is written")
 class EitherWayTest {
   private static final String BEGIN = "who: manager, after: [{ meet: review }]";
 
@@ -54,7 +54,7 @@ class EitherWayTest {
   }
 
   @Nested
-  @DisplayName("What a step came to")
+  @DisplayName("The outcome of a step")
   class CameTo {
     @Test
     void names_a_step_and_an_outcome_that_there_are() {
@@ -82,7 +82,7 @@ class EitherWayTest {
   }
 
   @Nested
-  @DisplayName("Somebody else")
+  @DisplayName("Separation of duties")
   class SomebodyElse {
     @Test
     void is_wanted_of_people_and_not_of_bodies() {

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A process that reads and checks one framework, the first it ever read, and prints how many
- * microseconds that took. A second argument {@code changed} changes one line of it first.
+ * A main class that reads and validates one framework in a cold JVM and prints the time taken in
+ * microseconds. With the second argument {@code changed}, it changes one line first.
  */
 final class FirstReading {
   private static final Pattern LINE = Pattern.compile("(?m)^( +within: )(\\d+)");
@@ -19,7 +19,7 @@ final class FirstReading {
     System.out.println(micros(arguments.length > 1 ? changed(text) : text));
   }
 
-  /** How long it takes to read and check it. One with a defect is refused. */
+  /** Times reading and validating the text, and fails if it is invalid. */
   static long micros(byte[] text) {
     long begin = System.nanoTime();
     ReadFramework reading = new FrameworkReader().read(text);
@@ -30,7 +30,7 @@ final class FirstReading {
     return taken / 1_000;
   }
 
-  /** The same with the first limit one longer. */
+  /** Returns the text with its first time limit increased by one. */
   static byte[] changed(byte[] text) {
     Matcher line = LINE.matcher(new String(text, StandardCharsets.UTF_8));
     return line.replaceFirst(m -> m.group(1) + (Integer.parseInt(m.group(2)) + 1))

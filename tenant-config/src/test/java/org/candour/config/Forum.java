@@ -9,8 +9,8 @@ import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 
 /**
- * A framework of an invented partnership that uses everything that can be said about seats, quorum,
- * votes, chairs and appointments, and ways to change it in one place.
+ * Test fixture: a fictional framework that uses every feature for seats, quorum, voting, chairs and
+ * appointments, with a way to change it in one place.
  */
 record Forum(String text) {
   static final String SOUND =
@@ -135,7 +135,7 @@ record Forum(String text) {
     return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Every defect: its kind and where it is. */
+  /** Returns the kind and location of every validation error. */
   List<String> defects() {
     return read().defects().stream().map(d -> d.kind() + " " + d.place().path()).toList();
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A framework is read, or every defect is named with its place")
+@DisplayName("A framework is read, or every validation error is reported with its location")
 class FrameworkReaderTest {
   @Test
   void reads_a_sound_framework() {
@@ -124,7 +124,7 @@ class FrameworkReaderTest {
   }
 
   @Nested
-  @DisplayName("A reference that leads nowhere is found:")
+  @DisplayName("A dangling reference is found:")
   class Dangling {
     @Test
     void to_a_post() {
@@ -309,7 +309,7 @@ class FrameworkReaderTest {
     assertEquals(Kind.ANSWER_NOT_SAID, defect.kind());
   }
 
-  /** A kind that no test provokes could be wrong, or never be found, and nobody would see it. */
+  /** An error kind that no test triggers could be wrong or unreachable without anyone noticing. */
   @Test
   void every_kind_of_defect_is_provoked_by_a_test() throws IOException {
     StringBuilder tests = new StringBuilder();

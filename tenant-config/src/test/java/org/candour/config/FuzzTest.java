@@ -20,19 +20,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Shipped frameworks bent at random, as trees and as bytes. It takes a seeded sample; {@code
- * -Dcandour.fuzz=100000} takes more, and {@code -Dcandour.fuzz.seed} others.
+ * Fuzzes the reader with bundled frameworks mutated at random, as trees and as bytes. The sample is
+ * seeded: {@code -Dcandour.fuzz=100000} enlarges it and {@code -Dcandour.fuzz.seed} selects
+ * another.
  */
 @Tag("thorough")
 @Tag("long")
-@DisplayName("However a framework is bent, it is read or its defects are told, soon")
+@DisplayName("Any mutated framework is quickly read or its errors are reported")
 class FuzzTest {
   private static final int TIMES = Integer.getInteger("candour.fuzz", 600);
   private static final long SEED = Long.getLong("candour.fuzz.seed", 20_260_401L);
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  /** Processor time, so that other work on the machine does not count. */
+  /** The limit is in CPU time, so that other load on the machine does not count. */
   private static final long MOST_MILLIS = 2_000;
 
   private static final List<String> NASTY =
@@ -75,7 +76,7 @@ class FuzzTest {
     List<JsonNode> trees = shipped.stream().map(Bent::json).toList();
     shipped.forEach(yaml -> new FrameworkReader().read(yaml));
     for (int i = 0; i < TIMES; i++) {
-      // the smaller ones more often
+      // favour the smaller frameworks
       int which = Math.min(random.nextInt(shipped.size()), random.nextInt(shipped.size()));
       answered(i % 2 == 0 ? tree(trees.get(which)) : bytes(shipped.get(which)), i);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MeetingProgrammeTest {
   private static final String DECIDES = "          decides by: not set\n";
 
-  /** The small framework with such a programme for its panel. */
+  /** Returns the small framework with this meeting programme for its panel. */
   private static Small panel(String... rules) {
     StringBuilder meetings = new StringBuilder("    meetings:\n");
     for (String rule : rules) {
@@ -26,7 +26,7 @@ class MeetingProgrammeTest {
     return new Small(small.text().replace("ladders:\n", "occasions:\n" + occasions + "ladders:\n"));
   }
 
-  /** How the panel's programme stands in an example with these meetings. */
+  /** Runs an example with these meetings and expectations of the panel's programme. */
   private static Result played(Small small, String given, String then) {
     return small.played(
         "given: [" + given + "]", "then: { programme: { NS-A-01: \"" + then + "\" } }");

@@ -20,9 +20,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a partnership, its bodies and its reviews are called stands in its framework and nowhere
- * else. The names are read out of the shipped frameworks, so that a new framework widens the test
- * by itself.
+ * The names of a partnership, its bodies and its reviews belong only in its framework. The test
+ * reads them from the bundled frameworks, so a new framework is covered automatically.
  */
 @DisplayName("No Java and no template names a partnership, a body or a review type")
 class NothingNamedInCodeTest {
@@ -72,7 +71,7 @@ class NothingNamedInCodeTest {
     return names;
   }
 
-  /** Words in small letters with single spaces, however they were joined. */
+  /** Normalises text to lower-case words separated by single spaces, however they were joined. */
   private static String plain(String text) {
     return HUMP.matcher(text)
         .replaceAll(" ")

@@ -18,7 +18,7 @@ class NumbersAndPacksTest {
         budget: { name: The budget, takes: number, personal: no }
       """;
 
-  /** The small framework with a step for when this is so. */
+  /** Returns the small framework with a step that applies under this condition. */
   private static Small escalating(String when) {
     Small asked =
         new Small(

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A file that is no text is called what it is, with how to save it as text")
+@DisplayName("A non-text file is identified, with advice on saving it as text")
 class OtherFilesTest {
   private static final String OLD = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1\0\0";
 
@@ -99,7 +99,7 @@ class OtherFilesTest {
     return out.toByteArray();
   }
 
-  /** Its first part says what it is, and is not packed. */
+  /** Builds an OpenDocument file, whose first ZIP entry is its uncompressed media type. */
   private static byte[] openDocument() {
     return latin("PK\3\4\n\0mimetypeapplication/vnd.oasis.opendocument.textPK\3\4");
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("What a framework can say about the papers of a review")
 class PapersTest {
-  /** Each involved agency declares its interests and returns what it holds. */
+  /** Each involved agency declares its interests and returns the information it holds. */
   private static final String STEPS =
       "      declared: { duty: Interests declared, who: each involved agency, rule: NS-G-01 }\n"
           + "      returns: { duty: Information returned, who: each involved agency, rule: NS-G-01,"

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The shipped frameworks say what the partnerships' documents say")
+@DisplayName("The bundled frameworks match the partnerships' documents")
 class PolicyTest {
   private static final WorkingCalendar CALENDAR = BankHolidays.of("england-and-wales");
 

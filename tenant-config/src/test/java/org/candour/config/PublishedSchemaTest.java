@@ -37,9 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The reader is the authority. Whoever adds a key to it is told here where it belongs in the
- * schema; whoever adds one to the schema is told to read it. A key that no document here leads the
- * reader to wants a line in {@code every-key.yaml}.
+ * Keeps the published JSON Schema in step with the framework reader, which is the authority. A key
+ * added to either one fails here until it is added to the other. If no test document makes the
+ * reader look for a key, add it to {@code every-key.yaml}.
  */
 @Tag("thorough")
 @DisplayName("The published schema agrees with the reader")
@@ -202,7 +202,10 @@ class PublishedSchemaTest {
     return defects.stream().map(Defect::words).toList();
   }
 
-  /** The keys asked for while the sound frameworks were read, by the part of the schema. */
+  /**
+   * Returns the keys that the reader looks for in the valid frameworks, grouped by schema
+   * definition.
+   */
   private static Map<String, Set<String>> asked() {
     Map<String, Set<String>> asked = new TreeMap<>();
     sound()
@@ -220,7 +223,7 @@ class PublishedSchemaTest {
     return asked;
   }
 
-  /** The part of the schema that holds at a path of a document. */
+  /** Returns the schema definition that applies at a document path. */
   private static String part(String path) {
     Set<Node.Keys> here = SCHEMA.at(SCHEMA.root());
     for (String step : path.isEmpty() ? new String[0] : path.replace("[", ".[").split("\\.")) {

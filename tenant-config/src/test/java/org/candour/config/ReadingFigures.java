@@ -16,11 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long it takes to load and check each shipped framework, and the largest with one line
- * changed: the first time in a new process, and once that is warm. {@code deploy/measure engine}
- * runs it.
+ * Benchmarks loading and validating each bundled framework, and the largest with one line changed,
+ * in a cold and a warm JVM. Run by {@code deploy/measure engine}.
  */
-@DisplayName("Figures of reading a framework")
+@DisplayName("Benchmark of reading a framework")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class ReadingFigures {
   private static final int UNTIL_WARM = 100;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A framework as people, Word and Windows save it is understood, or the mend is named")
+@DisplayName("A framework as people, Word and Windows save it is understood, or a fix is suggested")
 class SavedByPeopleTest {
   private static final String PLAIN = plain();
   private static final Charset WINDOWS = Charset.forName("windows-1252");
@@ -68,7 +68,7 @@ class SavedByPeopleTest {
     assertSame(saved.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Word puts in hyphens that do not break; they look the same. */
+  /** Word inserts non-breaking hyphens, which look like ordinary ones. */
   @Test
   void means_the_same_with_other_hyphens_in_every_name_of_a_whole_policy() {
     for (PartnershipId one : Catalogue.partnerships()) {
@@ -197,7 +197,7 @@ class SavedByPeopleTest {
     assertEquals(read(PLAIN).framework(), reading.framework());
   }
 
-  /** As Word corrects it while somebody types. */
+  /** Capitalises the text as Word's autocorrect does. */
   private static String capitals(String text) {
     return Pattern.compile("(?m)^( *(?:- )?)([a-z])")
         .matcher(text)

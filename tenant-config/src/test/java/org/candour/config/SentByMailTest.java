@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A framework that came as the text of a mail")
+@DisplayName("A framework received in the body of an email")
 class SentByMailTest {
   private static final String LONG =
       "The business unit tells every partner of it within one working day, and asks each of them"
@@ -24,7 +24,7 @@ class SentByMailTest {
     return Small.SOUND.replace("says: Cases are appraised.", "says: " + says);
   }
 
-  /** As mail programs do: the rest of a line begins at its first place. */
+  /** Hard-wraps the text as email clients do, continuing each line in the first column. */
   private static String broken(String text, int width) {
     return text.lines()
             .map(line -> line.replaceAll("(.{1," + width + "})(?: +|$)", "$1\n").stripTrailing())

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("Every framework that comes with the product")
+@DisplayName("Every bundled framework")
 class ShippedFrameworksTest {
   static Stream<PartnershipId> shipped() {
     return Catalogue.partnerships().stream();
@@ -39,7 +39,9 @@ class ShippedFrameworksTest {
     assertEquals(partnership, reading.framework().orElseThrow().partnership());
   }
 
-  /** A partnership may work by it for as long as it likes, and its cases are judged by it. */
+  /**
+   * A partnership may use a published version indefinitely, and its cases are validated against it.
+   */
   @ParameterizedTest
   @MethodSource("published")
   void stays_as_it_was_published(String line) throws IOException, NoSuchAlgorithmException {
@@ -75,10 +77,7 @@ class ShippedFrameworksTest {
     assertEquals(Catalogue.newest(partnership), Catalogue.framework(partnership).version());
   }
 
-  /**
-   * The rule ids are those of the rule inventory, which covers each partnership's documents from
-   * end to end.
-   */
+  /** Rule ids come from the rule inventory, which covers each partnership's documents in full. */
   @ParameterizedTest
   @MethodSource("shipped")
   void has_no_rule_that_the_inventory_does_not_know(PartnershipId partnership) {

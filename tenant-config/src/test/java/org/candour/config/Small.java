@@ -11,7 +11,10 @@ import org.candour.config.defect.Defect;
 import org.candour.config.defect.Defect.Kind;
 import org.candour.config.example.Result;
 
-/** A small sound framework of an invented partnership, and ways to spoil it in one place. */
+/**
+ * Test fixture: a small valid framework of a fictional partnership, with ways to break it in one
+ * place.
+ */
 record Small(String text) {
   static final String SOUND =
       """
@@ -101,20 +104,20 @@ record Small(String text) {
     return new Small(SOUND.replace(sound, spoilt));
   }
 
-  /** The same without this. */
+  /** Returns a copy with this text removed. */
   Small without(String sound) {
     assertTrue(text.contains(sound), () -> "the small framework has no: " + sound);
     return new Small(text.replace(sound, ""));
   }
 
-  /** An example holds: the framework has no defect, and what comes out is what is expected. */
+  /** Asserts that the framework is valid and that the example passes. */
   void plays(String... lines) {
     assertEquals(List.of(), played(lines).differences());
   }
 
   /**
-   * What comes of an example about a review, with these lines of it. What is known of the case is
-   * said unless one of them says it.
+   * Runs a review example made of these lines. The facts of the case are supplied unless a line
+   * gives them.
    */
   Result played(String... lines) {
     StringBuilder example =
@@ -139,14 +142,14 @@ record Small(String text) {
     return read().defects();
   }
 
-  /** The kind of the only defect there is. */
+  /** Asserts that there is exactly one error and returns its kind. */
   Kind onlyDefect() {
     List<Defect> all = defects();
     assertEquals(1, all.size(), () -> all.stream().map(Defect::words).toList().toString());
     return all.get(0).kind();
   }
 
-  /** The only defect there is, which stands where this text begins. */
+  /** Asserts that there is exactly one error, located where this text begins, and returns it. */
   Defect onlyDefectAt(String where) {
     List<Defect> all = defects();
     assertEquals(1, all.size(), () -> all.stream().map(Defect::words).toList().toString());

@@ -9,7 +9,7 @@ import org.candour.config.defect.Defect.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What these parts do is played by the examples of the invented framework. */
+/** Covers validation only. The examples in the fictional framework test what these settings do. */
 @DisplayName("A part of a step or a body that is for some cases only")
 class SomeCasesTest {
   private static final String WAY =

@@ -1,6 +1,6 @@
 package org.candour.config;
 
-/** The small sound framework of an invented partnership, for tests in other packages. */
+/** Exposes the small valid framework of a fictional partnership to tests in other packages. */
 public final class SoundFramework {
   public static final String TEXT = Small.SOUND;
 

@@ -15,7 +15,7 @@ class StandingDutyTest {
   private static final String LADDERS = "ladders:\n";
   private static final String OCCASIONS = "occasions: { course-ended: { name: a course ended } }\n";
 
-  /** The small framework with this duty of the manager. */
+  /** Returns the small framework with a duty of the manager at this frequency. */
   private static Small owed(String frequency) {
     return top("duty: { duty: Done, who: manager, rule: NS-A-01, " + frequency + " }");
   }

@@ -85,7 +85,10 @@ class TemplateCatalogueTest {
         played.stream().filter(r -> !r.differences().isEmpty()).map(Result::words).toList());
   }
 
-  /** What was not read in its source is not refused, and the partnership is asked about it. */
+  /**
+   * A rule that interprets its source must not refuse anything; the partnership is asked to confirm
+   * it.
+   */
   @ParameterizedTest
   @MethodSource("templates")
   void refuses_by_no_rule_that_is_a_reading(PolicyTemplate template) {

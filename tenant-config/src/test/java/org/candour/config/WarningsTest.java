@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The checker teaches: what cannot be, and what should be looked at")
+@DisplayName("The validator reports errors and warnings")
 class WarningsTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 25);
 
@@ -23,7 +23,7 @@ class WarningsTest {
   }
 
   @Nested
-  @DisplayName("Two clocks do not fit")
+  @DisplayName("Two time limits conflict")
   class ClocksClash {
     @Test
     void when_the_window_before_and_the_limit_after_take_all_of_an_outer_limit() {
@@ -96,7 +96,7 @@ class WarningsTest {
   }
 
   @Nested
-  @DisplayName("A ladder")
+  @DisplayName("An escalation path")
   class ALadder {
     @Test
     void without_rungs_has_no_end() {
@@ -170,7 +170,7 @@ class WarningsTest {
     }
 
     @Test
-    @DisplayName("was in April 2021 for a shipped framework, and is said to have passed (DU-X-25)")
+    @DisplayName("was in April 2021 for a bundled framework, and is reported as passed (DU-X-25)")
     void of_a_shipped_framework_has_passed() {
       PartnershipId id = new PartnershipId("dudley");
       LocalDate last = LocalDate.of(2021, 4, 30);
@@ -199,7 +199,7 @@ class WarningsTest {
   }
 
   @Nested
-  @DisplayName("No case can be like this")
+  @DisplayName("A condition is unsatisfiable")
   class NeverHolds {
     @Test
     void when_a_step_is_for_cases_its_review_is_not_for() {
@@ -293,7 +293,7 @@ class WarningsTest {
     return reading.warnings();
   }
 
-  /** The small framework has one thing to look at, an option that ends in nothing: it is mended. */
+  /** Reads the small framework after fixing its one warning, a dead-end option. */
   private static ReadFramework read(Small small, Posted posted) {
     String text =
         small

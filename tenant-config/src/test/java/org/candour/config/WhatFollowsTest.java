@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What these keys do is played by the examples of the invented framework. */
+/** Covers validation only. The examples in the fictional framework test what these keys do. */
 @DisplayName("What follows from an answer, and what is written in the wrong place")
 class WhatFollowsTest {
   private static final String NO = "no: { name: Does not, then: goes back }";

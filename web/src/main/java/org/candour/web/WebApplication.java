@@ -138,7 +138,8 @@ import org.eclipse.krazo.bootstrap.DefaultConfigProvider;
 import org.eclipse.krazo.forms.FormMethodOverwriteFilter;
 
 /**
- * The pages. Every class is named, since the programming interface in the same war names its own.
+ * The Jakarta REST application for the web pages. Its classes are listed explicitly, because the
+ * REST API in the same WAR registers its own.
  */
 @ApplicationPath("/")
 public class WebApplication extends Application {
@@ -273,13 +274,13 @@ public class WebApplication extends Application {
   }
 
   /**
-   * Every form is checked, whether or not its controller thinks of it, and none may change its
-   * method. Where to go on to is answered as a path: in full it would repeat the {@code Host} that
-   * the request claims. Nobody is told the addresses and parameters in a list.
+   * Enables CSRF checks for every form, whatever its controller declares, and disables HTTP method
+   * override and WADL. Redirects use relative URLs, because an absolute one would echo the
+   * request's untrusted {@code Host} header.
    */
   @Override
   public Map<String, Object> getProperties() {
-    // switched off, it would still be made for each request anew, with a search of all jars
+    // Even when disabled, this filter would be created for each request, scanning every JAR.
     DefaultConfigProvider.PROVIDERS.remove(FormMethodOverwriteFilter.class);
     return Map.of(
         Csrf.CSRF_PROTECTION,

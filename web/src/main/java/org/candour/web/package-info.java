@@ -1,4 +1,7 @@
-/** Pages, one folder a part of the work. Imports tenant-config and the platform core. */
+/**
+ * The server-rendered web interface, with one subpackage per feature. Depends on tenant-config and
+ * the platform core.
+ */
 @NullMarked
 package org.candour.web;
 

@@ -24,7 +24,10 @@ class EveryFormTest {
 
   private static final Predicate<String> CHOICE = Pattern.compile("[a-z|-]+").asMatchPredicate();
 
-  /** Whoever sent it too late is led back to the address it was sent to, to find it there. */
+  /**
+   * A user whose session expired before submitting is redirected to the form's action URL to resume
+   * it.
+   */
   @Test
   void has_a_page_at_the_address_it_is_sent_to() {
     List<String> forms = addresses(POST.class).filter(a -> a.startsWith("p/")).toList();

@@ -30,7 +30,10 @@ import org.candour.journal.Subject;
 import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 
-/** A case of an invented partnership whose review goes up, ends, forbids and hides. */
+/**
+ * Test fixture: a case of a fictional partnership whose review has an escalation, an early end,
+ * forbidden steps and hidden steps.
+ */
 public final class Paths {
   private static final String TEXT =
       """
@@ -79,7 +82,7 @@ public final class Paths {
       new FrameworkReader().read(TEXT.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
   private final List<Entry> journal = new ArrayList<>();
 
-  /** A case that was just referred. */
+  /** Creates a newly referred case. */
   public Paths() {
     does(
         "manager",
@@ -87,7 +90,7 @@ public final class Paths {
         new Happening.ReviewOpened("review-1", "review", "council", Map.of()));
   }
 
-  /** Whoever holds this post does this. */
+  /** Records the events as the holder of this post. */
   public Paths does(String post, Happening... what) {
     Proposal proposal =
         new Proposal(
@@ -125,7 +128,7 @@ public final class Paths {
         new Appointments(held));
   }
 
-  /** The case as whoever holds this post sees it. */
+  /** Returns the case as the holder of this post sees it. */
   public CaseView view(String post) {
     VisibleCase visible =
         Engine.seen(caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId(post));
@@ -149,7 +152,7 @@ public final class Paths {
         "tag");
   }
 
-  /** Where they stand. */
+  /** Returns the holder of this post as a caller. */
   public Caller caller(String post) {
     return new Caller(
         new Who(framework.partnership(), new PersonId(post)),

@@ -11,7 +11,7 @@ public final class Render {
 
   private Render() {}
 
-  /** The whole page. */
+  /** Renders the whole page, including its layout. */
   public static String page(String template, Page page, Object view) {
     return TEMPLATES.render(
         template, Map.of("page", page, "view", view, "csrf", new Csrf("csrf", "token")));

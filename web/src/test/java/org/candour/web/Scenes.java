@@ -52,7 +52,8 @@ import org.candour.time.On;
 import org.candour.time.WorkingCalendar;
 
 /**
- * An invented case under any framework, with everybody appointed to everything: pages to render.
+ * Test fixture for rendering pages: a fictional case under any framework, with every post and seat
+ * filled.
  */
 public final class Scenes {
   public static final Instant NOW = Instant.parse("2026-03-16T10:00:00Z");
@@ -76,7 +77,7 @@ public final class Scenes {
     framework.bodies().values().forEach(c -> c.body().seats().forEach(s -> seat(c.body().id(), s)));
   }
 
-  /** The case, when some set of facts lets this type of review begin. */
+  /** Creates the case, or returns empty if no set of facts lets this review type begin. */
   public static Optional<Scenes> of(Framework framework, ReviewType type) {
     for (int option = 0; option < 4; option++) {
       for (boolean yes : new boolean[] {true, false}) {
@@ -149,7 +150,9 @@ public final class Scenes {
     return false;
   }
 
-  /** One invented case for each type of review of each shipped framework that lets one begin. */
+  /**
+   * Returns one fictional case for each review type of each bundled framework that lets one begin.
+   */
   public static Stream<Scenes> all() {
     return Catalogue.all().values().stream()
         .flatMap(f -> f.reviews().values().stream().flatMap(t -> of(f, t).stream()));
@@ -160,7 +163,7 @@ public final class Scenes {
     return framework.name() + ", " + type.name();
   }
 
-  /** Does whatever can be done without a choice, so that pages show steps in every state. */
+  /** Completes every step that needs no choice, so that pages show steps in every state. */
   public Scenes goOn() {
     admit(
         THEN,
@@ -179,7 +182,7 @@ public final class Scenes {
     return this;
   }
 
-  /** Has this happen besides, as the business unit records it. */
+  /** Also records these events, as the business unit. */
   public Scenes with(Happening... what) {
     if (!admit(NOW, what)) {
       throw new IllegalArgumentException(Arrays.toString(what));
@@ -187,7 +190,7 @@ public final class Scenes {
     return this;
   }
 
-  /** Whether any step could be done without a choice or a meeting. */
+  /** Checks whether any step could be done without a choice or a meeting. */
   public boolean anyDone() {
     return view().assessment().reviews().get(0).steps().stream()
         .anyMatch(s -> s.state() == org.candour.engine.progress.StepStanding.State.MET);
@@ -207,14 +210,17 @@ public final class Scenes {
         new Appointments(appointments));
   }
 
-  /** The case as whoever sits in this seat sees it; as a stranger does where nobody sits there. */
+  /**
+   * Returns the case as the holder of this seat sees it, or as an outsider does if the seat is
+   * vacant.
+   */
   public CaseView seenFrom(String seat) {
     VisibleCase visible =
         Engine.seen(caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId("seat-" + seat));
     return view(visible.journal(), visible.papers());
   }
 
-  /** The case as the business unit sees it, who sees all of it. */
+  /** Returns the whole case, as the business unit sees it. */
   public CaseView view() {
     return view(
         journal, Engine.seen(caseFile(), Engine.assess(caseFile(), NOW, NOW), TEAM).papers());
@@ -224,7 +230,7 @@ public final class Scenes {
     return view(caller(), history, papers);
   }
 
-  /** The whole case, as a page of this person shows it. */
+  /** Returns the whole case, as shown on a page for this caller. */
   public CaseView view(Caller caller) {
     return view(caller, journal, List.of());
   }
@@ -269,7 +275,7 @@ public final class Scenes {
         .toList();
   }
 
-  /** A meeting with this decision on its agenda and every second seat filled. */
+  /** Creates a meeting with this decision on its agenda and every second seat filled. */
   public MeetingView meeting(Step.Decision step) {
     String body = ((Owner.OfBody) step.owner()).body();
     List<Happening> what = new ArrayList<>();

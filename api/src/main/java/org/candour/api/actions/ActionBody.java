@@ -11,13 +11,14 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * An action, as whoever asks may see it.
+ * An action as visible to the caller.
  *
- * @param recommendation the one that it answers, in words, where the case opens
- * @param person who of the agency does it; absent: the agency says who
- * @param by the last day
- * @param reports whether whoever asks may say how far it has come
- * @param evidence what the files attached to it are called
+ * @param recommendation the text of the recommendation it addresses, if the caller has access to
+ *     the case
+ * @param person the responsible person; absent if the agency is to choose one
+ * @param by the due date
+ * @param reports whether the caller may report progress
+ * @param evidence the names of attached files
  */
 public record ActionBody(
     String reference,
@@ -36,10 +37,10 @@ public record ActionBody(
     implements JsonBody {
 
   /**
-   * What was reported or answered.
+   * A progress report or a response to one.
    *
-   * @param place its entry
-   * @param came what the action came to by it
+   * @param place the sequence number of its journal entry
+   * @param came the action's resulting state
    */
   public record SaidBody(
       long place, When when, String by, ActionStanding.State came, Optional<Value> text) {}

@@ -27,7 +27,7 @@ import org.candour.casework.command.Who;
 import org.candour.edge.AtMost;
 import org.candour.journal.Happening.ActionReported.Progress;
 
-/** One action, for those for whom its case opens and for its owner. */
+/** REST endpoint for one action, available to its owner and to users with access to its case. */
 @Path("partnerships/{partnership}/cases/{reference}/actions/{action}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -47,13 +47,13 @@ public class ActionResource {
   @PathParam("action")
   String action = "";
 
-  /** As it stands. */
+  /** Returns the action's current state. */
   @GET
   public ActionBody read() {
     return ActionBody.of(now(callers.in(partnership)));
   }
 
-  /** Its owner, or the business unit, says how far it has come. */
+  /** Records a progress report from the owner or the business unit. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(NARRATIVE)

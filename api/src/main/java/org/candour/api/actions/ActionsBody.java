@@ -5,7 +5,7 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.actions.ActionView;
 import org.candour.casework.request.Lists;
 
-/** A page of actions over all cases, the soonest first. */
+/** A page of actions across all cases, soonest due first. */
 public record ActionsBody(List<ActionBody> actions, int page, int pages, long total)
     implements JsonBody {
   static ActionsBody of(Lists.Page<ActionView> page) {

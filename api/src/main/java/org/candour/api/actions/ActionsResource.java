@@ -18,7 +18,7 @@ import org.candour.casework.Casework;
 import org.candour.casework.actions.ActionsWanted;
 import org.jspecify.annotations.Nullable;
 
-/** Actions over all cases. */
+/** REST endpoint listing actions across all cases. */
 @Path("partnerships/{partnership}/actions")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -32,7 +32,7 @@ public class ActionsResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** A page of those that whoever asks may see, the soonest first. */
+  /** Returns a page of the actions visible to the caller, soonest due first. */
   @GET
   public ActionsBody list(
       @QueryParam("agency") @DefaultValue("") String agency,

@@ -1,4 +1,4 @@
-/** Actions after reviews, one by one and over all cases. */
+/** REST endpoints for the actions arising from reviews, individually and across cases. */
 @NullMarked
 package org.candour.api.actions;
 

@@ -10,10 +10,10 @@ import org.candour.engine.closure.Closure;
 import org.candour.time.Skipped;
 
 /**
- * The days that are not worked.
+ * A partnership's non-working days.
  *
- * @param manages whether the caller may close days and open them again
- * @param holidaysKnownUntil the last day up to which bank holidays are published
+ * @param manages whether the caller may add and withdraw closures
+ * @param holidaysKnownUntil the last date covered by the published bank holidays
  */
 public record ClosuresBody(
     boolean manages,
@@ -23,10 +23,10 @@ public record ClosuresBody(
     implements JsonBody {
 
   /**
-   * A day or a period.
+   * A closed day or period.
    *
-   * @param place its entry in the partnership's own journal
-   * @param asked the entry that waits for a second person
+   * @param place the sequence number of its entry in the partnership's journal
+   * @param asked the sequence number of the entry awaiting a second person's approval
    */
   public record ClosureBody(
       long place,
@@ -55,7 +55,7 @@ public record ClosuresBody(
     }
   }
 
-  /** As it is answered: every closure, and the bank holidays of a year ahead. */
+  /** Creates the response with all closures and the next year's bank holidays. */
   public static ClosuresBody of(ClosureView view) {
     return new ClosuresBody(
         view.manages(),

@@ -25,7 +25,10 @@ import org.candour.edge.AtMost;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** The days that a partnership closes itself. They are closed now: none of this takes terms. */
+/**
+ * REST endpoint for a partnership's own closure days. Commands are recorded as happening now and
+ * accept no command options in the body.
+ */
 @Path("partnerships/{partnership}/closure-days")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -35,7 +38,7 @@ public class ClosuresResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** What is closed, and the bank holidays ahead. */
+  /** Lists closures and upcoming bank holidays. */
   @GET
   public ClosuresBody list(@PathParam("partnership") String partnership) {
     return casework
@@ -45,7 +48,7 @@ public class ClosuresResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Close a day, or all days of a period. */
+  /** Closes a day or a period. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response close(
@@ -53,7 +56,7 @@ public class ClosuresResource {
     return answer(partnership, closing(form), form, headers);
   }
 
-  /** What would move if these days were closed. Nothing is stored. */
+  /** Previews the deadlines that closing these days would move. Nothing is stored. */
   @POST
   @Path("preview")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -68,7 +71,8 @@ public class ClosuresResource {
   }
 
   /**
-   * What would move if what waits about a closure were agreed to, or else if it were taken back.
+   * Previews the deadlines that would move if the closure's pending change were approved or, if
+   * there is none, if the closure were withdrawn.
    */
   @GET
   @Path("{place}/preview")
@@ -82,7 +86,7 @@ public class ClosuresResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Take back that days were closed. */
+  /** Withdraws a closure. */
   @POST
   @Path("{place}/withdrawal")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -97,7 +101,10 @@ public class ClosuresResource {
         partnership, new Command.OpenDays(place, form.narrative("reason")), form, headers);
   }
 
-  /** Answer what waits for a second person, by the place of the entry that asked. */
+  /**
+   * Approves or rejects a pending change, identified by the sequence number of the entry that
+   * requested it.
+   */
   @POST
   @Path("{place}/answer")
   @Consumes(MediaType.APPLICATION_JSON)

@@ -11,12 +11,12 @@ import org.candour.engine.closure.MovedDate;
 import org.candour.engine.progress.Due;
 
 /**
- * What would move if days were closed, or open again. Nothing of it is stored.
+ * A preview of the deadlines that would move if days were closed or reopened. Nothing is stored.
  *
- * @param opens whether the days would be open again
- * @param second whether a second person has to agree
- * @param cases how many open cases were looked at
- * @param outOfOrder what would be due only after something that has to wait for it
+ * @param opens whether the change reopens the days
+ * @param second whether a second person must approve it
+ * @param cases the number of open cases examined
+ * @param outOfOrder steps that would fall due after a step that depends on them
  */
 public record ForetoldBody(
     LocalDate from,
@@ -30,10 +30,10 @@ public record ForetoldBody(
     implements JsonBody {
 
   /**
-   * Two steps of which the second has to wait for the first, and would be due sooner.
+   * Two steps where the second depends on the first but would fall due earlier.
    *
-   * @param thenBefore the first instant that would be too late for the first
-   * @param nextBefore the same for the second
+   * @param thenBefore the first step's exclusive deadline after the change
+   * @param nextBefore the second step's exclusive deadline after the change
    */
   public record OutOfOrderBody(
       String reference,
@@ -58,11 +58,11 @@ public record ForetoldBody(
   }
 
   /**
-   * One date.
+   * A deadline that would change.
    *
-   * @param byLaw whether its rule names a law as where it stands
-   * @param dueBefore the first instant that is too late now; absent where nothing is due now
-   * @param thenBefore the same as it would be; absent where nothing would be due
+   * @param byLaw whether its rule cites legislation
+   * @param dueBefore the current exclusive deadline, if any
+   * @param thenBefore the exclusive deadline after the change, if any
    */
   public record Moved(
       String reference,
@@ -91,7 +91,6 @@ public record ForetoldBody(
     }
   }
 
-  /** As it is answered. */
   public static ForetoldBody of(Foretold it) {
     return new ForetoldBody(
         it.from(),

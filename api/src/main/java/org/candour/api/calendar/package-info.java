@@ -1,4 +1,4 @@
-/** The days that are not worked. */
+/** REST endpoints for a partnership's non-working days. */
 @NullMarked
 package org.candour.api.calendar;
 

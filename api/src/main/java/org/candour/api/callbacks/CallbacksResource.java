@@ -21,18 +21,18 @@ import org.candour.casework.callbacks.CallbackDesk;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Terms;
 
-/** The programs that are told when a case changes, for the business unit. */
+/** REST endpoint with which the business unit manages webhooks ({@code /callbacks}). */
 @Path("partnerships/{partnership}/callbacks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class CallbacksResource {
-  /** An address may be longer than other texts. */
+  /** Maximum length of a webhook URL, which exceeds that of ordinary text fields. */
   private static final int ADDRESS = 2_000;
 
   @Inject ApiCallers callers;
   @Inject CallbackDesk callbacks;
 
-  /** All of them, and what did not get through. */
+  /** Lists the webhooks and failed deliveries. */
   @GET
   public CallbacksBody list(@PathParam("partnership") String partnership) {
     return callbacks
@@ -41,7 +41,7 @@ public class CallbacksResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Have a program told. */
+  /** Registers a webhook. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response tell(
@@ -52,7 +52,7 @@ public class CallbacksResource {
     return answer(partnership, command, headers, Response.Status.CREATED);
   }
 
-  /** Give one another secret. */
+  /** Rotates a webhook's secret. */
   @POST
   @Path("{callback}/secret")
   public Response renew(
@@ -63,7 +63,7 @@ public class CallbacksResource {
         partnership, new Command.RenewCallbackSecret(callback), headers, Response.Status.OK);
   }
 
-  /** Tell one no more. */
+  /** Removes a webhook. */
   @POST
   @Path("{callback}/end")
   public Response end(
@@ -74,7 +74,7 @@ public class CallbacksResource {
         partnership, new Command.TellProgramNoMore(callback), headers, Response.Status.OK);
   }
 
-  /** Send again what did not get through. */
+  /** Retries a failed delivery. */
   @POST
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)

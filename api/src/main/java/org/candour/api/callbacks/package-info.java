@@ -1,4 +1,7 @@
-/** Programs that are told when a case changes. Imports edge, json, problem and casework. */
+/**
+ * REST endpoints for webhooks ({@code /callbacks}), which notify other systems of case changes. May
+ * depend on the API's shared request, JSON and error handling, and on application services.
+ */
 @NullMarked
 package org.candour.api.callbacks;
 

@@ -8,7 +8,7 @@ import org.candour.casework.access.AccessView;
 import org.candour.engine.access.AccessGrounds;
 import org.candour.time.When;
 
-/** Who may open a case, and why. */
+/** The users who have access to a case, with the reasons. */
 public record AccessBody(
     String reference,
     String title,
@@ -21,14 +21,14 @@ public record AccessBody(
     implements JsonBody {
 
   /**
-   * Who answers for an agency that the case has to do with.
+   * The representatives of an agency involved in the case.
    *
-   * @param people those who were named, its contact first
-   * @param standIns who stands in as long as it has no contact
+   * @param people the named representatives, contact first
+   * @param standIns the users who deputise while the agency has no contact
    */
   public record AgencyPart(String agency, String name, List<Named> people, List<Named> standIns) {}
 
-  /** Somebody who answers for an agency. */
+  /** A representative of an agency. */
   public record Named(
       String person,
       String name,
@@ -39,10 +39,10 @@ public record AccessBody(
       Optional<LocalDate> coveredUntil) {}
 
   /**
-   * Somebody for whom the case opens.
+   * A user with access to the case.
    *
-   * @param grounds in words
-   * @param until the last day on request
+   * @param grounds the reasons for access, as text
+   * @param until the last day of access granted on request
    */
   public record Reader(
       String person,
@@ -51,11 +51,11 @@ public record AccessBody(
       List<String> grounds,
       Optional<LocalDate> until) {}
 
-  /** Somebody who asked and waits for an answer. */
+  /** A pending access request. */
   public record Request(
       String person, String name, String capacity, Optional<String> reason, When asked) {}
 
-  /** Somebody with a conflict of interest in it. */
+  /** A user excluded by a conflict of interest. */
   public record Excluded(String person, String name, When since) {}
 
   static AccessBody of(AccessView view) {

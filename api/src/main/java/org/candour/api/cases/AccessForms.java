@@ -10,7 +10,7 @@ import org.candour.casework.command.Command;
 import org.candour.journal.Happening.AnswerAgreed;
 import org.candour.tenancy.PersonId;
 
-/** The forms of what may be said about who opens a case, told apart by {@code do}. */
+/** Parses requests for case access commands. The {@code do} field selects the command. */
 public final class AccessForms {
   private static final Map<String, Function<Form, Command.OnAccess>> FORMS =
       new TreeMap<>(
@@ -40,17 +40,17 @@ public final class AccessForms {
 
   private AccessForms() {}
 
-  /** The names that {@code do} may have. */
+  /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
     return FORMS.keySet();
   }
 
-  /** The request to open a case, in this form; faults go to the form. */
+  /** Parses a request for access to a case. Validation errors are collected in the form. */
   public static Command.AskAccess request(Form form) {
     return new Command.AskAccess(form.text("reference"), form.narrative("reason"));
   }
 
-  /** The command in this form; faults go to the form. */
+  /** Parses the command. Validation errors are collected in the form. */
   public static Command.OnAccess read(Form form) {
     return form.oneOf("do", FORMS, AccessForms::nothing).apply(form);
   }

@@ -22,7 +22,10 @@ import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.edge.AtMost;
 
-/** Requests to open a case. The answer is the same whether or not there is such a case. */
+/**
+ * REST endpoint for requesting access to a case. The response does not reveal whether the case
+ * exists.
+ */
 @Path("partnerships/{partnership}/access-requests")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -35,7 +38,7 @@ public class AccessRequestsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Ask, with a reason. */
+  /** Requests access, with a reason. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(A_NARRATIVE)
@@ -51,6 +54,6 @@ public class AccessRequestsResource {
         asked -> new Asked(SAYS));
   }
 
-  /** The request was taken. */
+  /** Acknowledges the request. */
   public record Asked(String says) implements JsonBody {}
 }

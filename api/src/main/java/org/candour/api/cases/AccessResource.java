@@ -24,7 +24,7 @@ import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.edge.AtMost;
 
-/** Who may open a case. */
+/** REST endpoint for viewing and changing who has access to a case. */
 @Path("partnerships/{partnership}/cases/{reference}/access")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -35,8 +35,8 @@ public class AccessResource {
   @Inject Casework casework;
 
   /**
-   * For those who answer requests, or may declare conflicts of interest about others; the contact
-   * of an agency is told who answers for it, and nothing else.
+   * Returns the access list to users who decide access requests or may declare conflicts of
+   * interest for others. An agency's contact sees only that agency's representatives.
    */
   @GET
   public AccessBody read(
@@ -49,7 +49,7 @@ public class AccessResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Say something about it: {@code do} says what. Nothing of the case is answered. */
+  /** Executes the access command selected by {@code do}. The response contains no case content. */
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -70,9 +70,9 @@ public class AccessResource {
   }
 
   /**
-   * It was recorded.
+   * Confirms that the command was recorded.
    *
-   * @param open whether the case still opens for whoever said it
+   * @param open whether the caller still has access to the case
    */
   public record Said(String reference, boolean open) implements JsonBody {}
 }

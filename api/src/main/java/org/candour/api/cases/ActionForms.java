@@ -6,7 +6,7 @@ import org.candour.casework.command.Command;
 import org.candour.casework.command.Command.AgreeActions.Agreed;
 import org.candour.framework.Framework;
 
-/** The forms by which the business unit keeps recommendations and actions. */
+/** Parses the commands with which the business unit manages recommendations and actions. */
 final class ActionForms {
   private ActionForms() {}
 

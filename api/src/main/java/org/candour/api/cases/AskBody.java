@@ -10,14 +10,14 @@ import org.candour.form.FieldKind;
 import org.candour.form.Part;
 
 /**
- * A question that goes with an act.
+ * A question asked as part of an act.
  *
- * @param rule the rule that makes an answer compulsory; without one it is optional
- * @param onlyFor the options it belongs to; empty: all
- * @param none what an explicit “none” is called; without it none is not an answer
- * @param open whether a bare yes or no is refused
- * @param parts what is asked of each entry of a group
- * @param personal whether the answer is kept apart, so that it can be erased
+ * @param rule the rule that makes an answer mandatory; absent if it is optional
+ * @param onlyFor the options it applies to; empty means all
+ * @param none the label of an explicit “none” answer; absent if that is not allowed
+ * @param open whether a bare yes or no is rejected
+ * @param parts the questions asked for each entry of a group
+ * @param personal whether the answer is stored separately so that it can be erased
  */
 public record AskBody(
     String id,
@@ -32,13 +32,13 @@ public record AskBody(
     Set<String> onlyFor,
     Optional<RuleBody> rule) {
 
-  /** One entry of a coded list. */
+  /** An option in a coded list. */
   public record OptionBody(String id, String label) {}
 
   /**
-   * What is asked of each entry of a group.
+   * A question asked for each entry of a group.
    *
-   * @param needed whether each entry must have an answer, be it that it is not known
+   * @param needed whether every entry must answer it, if only with “not known”
    */
   public record PartBody(
       String id,
@@ -67,12 +67,11 @@ public record AskBody(
     return field.options().stream().map(o -> new OptionBody(o.id(), o.label())).toList();
   }
 
-  /** The question as it is answered. */
   public static AskBody of(Ask ask) {
     return of(ask.field(), ask.onlyFor(), ask.rule().map(RuleBody::of));
   }
 
-  /** A fact as it is asked for. */
+  /** Describes the question for a case fact. */
   static AskBody of(Field fact) {
     return of(fact, Set.of(), Optional.empty());
   }

@@ -17,18 +17,18 @@ import org.candour.time.When;
 /**
  * A case with its assessment.
  *
- * @param tag the same as the ETag: send it as If-Match with an act that rests on this answer
- * @param knownAt as known at this instant
- * @param itself the duties of the case itself, whatever review follows; absent where its framework
- *     has none
- * @param obligations everything that is due and not done, of the case itself and in all reviews,
- *     soonest first
- * @param findings what a correction or a breach leaves to be looked at again
- * @param unseen what is left out of it, since whoever asks may not see it yet
- * @param withheld why answers are taken out of entries of its journal
+ * @param tag the ETag, to send as {@code If-Match} with a command based on this response
+ * @param knownAt the instant as of which the case is shown
+ * @param itself the case-level duties, independent of any review; absent if the framework defines
+ *     none
+ * @param obligations all outstanding obligations of the case and its reviews, soonest first
+ * @param findings matters to look at again after a correction or breach
+ * @param unseen steps omitted because the caller may not see them yet
+ * @param withheld the reasons why answers are redacted from journal entries
  * @param papers the papers of its reviews, with who may see each
- * @param toDeclare what has to be declared before anything of it is shown; then the rest is empty
- * @param names the names of the people the case names, by person id
+ * @param toDeclare declarations required before any content is shown; if there are any, the rest is
+ *     empty
+ * @param names the names of the people mentioned, by person ID
  */
 public record CaseBody(
     String reference,
@@ -50,9 +50,9 @@ public record CaseBody(
     implements AnswerTag.Timed {
 
   /**
-   * The duties of the case itself.
+   * The case-level duties.
    *
-   * @param framework the version they go by: the one the case was opened under
+   * @param framework the framework version they use, which is the one the case was opened under
    */
   public record ItselfBody(int framework, List<StepBody> steps, List<OfferBody> next) {
     static ItselfBody of(ReviewStanding itself) {
@@ -63,18 +63,21 @@ public record CaseBody(
     }
   }
 
-  /** Something to look at again, with the entry it speaks of. */
+  /** A finding, with the sequence number of the entry it concerns. */
   public record FindingToSee(long place, ReasonBody reason) {}
 
-  /** A step that is left out until another has been taken too, whether or not it has been taken. */
+  /**
+   * A step that is hidden until another step is also complete, whether or not it has been taken
+   * itself.
+   */
   public record UnseenStep(String review, String step, ReasonBody reason) {}
 
   /**
    * A paper of a review.
    *
-   * @param seenBy who may see it, in words; empty: the framework does not say
-   * @param draftUntil the step until which it is a draft, in words; empty: it is none now
-   * @param restricted why it is not for whoever asks; empty: it is
+   * @param seenBy who may see it, as text; empty if the framework does not say
+   * @param draftUntil the step until which it is a draft, as text; empty if it is not a draft
+   * @param restricted why the caller may not see it; empty if they may
    */
   public record CasePaper(
       String review,
@@ -98,10 +101,10 @@ public record CaseBody(
     }
   }
 
-  /** Something to declare, as whoever declares it says it. */
+  /** A required declaration, worded in the voice of the person making it. */
   public record DeclarationBody(String id, String says, RuleBody rule) {}
 
-  /** A meeting that has this case on its agenda. */
+  /** A meeting with this case on its agenda. */
   public record MeetingLink(
       String body,
       String bodyName,
@@ -128,7 +131,6 @@ public record CaseBody(
         .toList();
   }
 
-  /** The case as it is answered. */
   public static CaseBody of(CaseView view) {
     Assessment now = view.assessment();
     return new CaseBody(

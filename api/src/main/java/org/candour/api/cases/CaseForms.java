@@ -21,7 +21,7 @@ import org.candour.journal.Happening.ScrutinyNoted.Note;
 import org.candour.pathway.ReviewType;
 import org.candour.tenancy.PersonId;
 
-/** The forms of what may be asked of a case: one for each command, told apart by {@code do}. */
+/** Parses requests for case commands. The {@code do} field selects the command. */
 public final class CaseForms {
   private static final Map<String, BiFunction<Form, Framework, Command.OnCase>> FORMS =
       new TreeMap<>(
@@ -59,17 +59,17 @@ public final class CaseForms {
 
   private CaseForms() {}
 
-  /** The names that {@code do} may have. */
+  /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
     return FORMS.keySet();
   }
 
-  /** The command in this form; faults go to the form. */
+  /** Parses the command. Validation errors are collected in the form. */
   public static Command.OnCase read(Form form, Framework framework) {
     return form.oneOf("do", FORMS, CaseForms::nothing).apply(form, framework);
   }
 
-  /** The referral that begins a case. */
+  /** Parses the referral that opens a case. */
   public static Command.Refer referral(Form form, Framework framework) {
     return new Command.Refer(
         form.text("type"),

@@ -16,8 +16,8 @@ import org.candour.time.When;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a case that were asked for, each as in {@link CaseBody}. Why something is not shown
- * is always said, or an empty list would be taken for the truth.
+ * The requested parts of a case, each as in {@link CaseBody}. The reasons for hidden content are
+ * always included, so that a redacted list is not mistaken for an empty one.
  */
 public record CaseParts(
     String reference,
@@ -38,7 +38,7 @@ public record CaseParts(
     Optional<Map<String, String>> names)
     implements AnswerTag.Timed {
 
-  /** What can be asked for. */
+  /** The parts that a client can request. */
   public enum Part {
     FACTS,
     REVIEWS,
@@ -52,7 +52,7 @@ public record CaseParts(
     NAMES
   }
 
-  /** A review, with those of its long lists that were asked for. */
+  /** A review with only the requested lists. */
   public record OfReview(
       String review,
       ReviewBody.TypeBody type,
@@ -65,11 +65,11 @@ public record CaseParts(
       Optional<ReviewBody.ClosedBody> closed,
       List<ReasonBody> prohibits) {}
 
-  /** The same of the duties of the case itself. */
+  /** The case-level duties with only the requested lists. */
   public record OfItself(
       int framework, Optional<List<StepBody>> steps, Optional<List<OfferBody>> next) {}
 
-  /** The parts that somebody names. */
+  /** The parts selected by the {@code only} query parameter. */
   record Only(Set<Part> parts) {
     private static final Map<String, Part> KNOWN = Codes.all(Part.class);
 

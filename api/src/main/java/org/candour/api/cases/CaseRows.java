@@ -8,15 +8,14 @@ import org.candour.casework.request.Lists;
 import org.candour.time.When;
 
 /**
- * A page of cases, or those that changed.
+ * A page of cases, or the cases changed since a cursor.
  *
- * @param mark by which whoever asked reads on
- * @param more whether there is more to be read at once; absent on a page
+ * @param mark the cursor for the client's next request
+ * @param more whether further changes are available immediately; absent in a paged list
  */
 public record CaseRows(
     List<Row> cases, int page, int pages, long total, String mark, Optional<Boolean> more)
     implements JsonBody {
-  /** A case in the list. */
   public record Row(
       String reference,
       String title,

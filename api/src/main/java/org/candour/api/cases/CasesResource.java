@@ -37,7 +37,7 @@ import org.candour.edge.Paced;
 import org.candour.framework.Framework;
 import org.jspecify.annotations.Nullable;
 
-/** The cases of a partnership. */
+/** REST endpoint for a partnership's cases. */
 @Path("partnerships/{partnership}/cases")
 @Produces(MediaType.APPLICATION_JSON)
 @Compressed
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public class CasesResource {
   private static final Settled<CaseView> SETTLED = new Settled<>(CaseBody::of, CaseView::tag);
 
-  /** A referral or an entry may carry several narratives. */
+  /** Body size limit in bytes. A referral or entry may contain several narratives. */
   private static final int NARRATIVES = 256 * 1024;
 
   @Inject ApiCallers callers;
@@ -53,8 +53,8 @@ public class CasesResource {
   @Inject InstantSource clock;
 
   /**
-   * A page of cases, the newest first; {@code text} narrows by the beginning of the reference. With
-   * {@code since}, those that changed after that mark was answered.
+   * Returns a page of cases, newest first; {@code text} filters by reference prefix. With {@code
+   * since}, returns the cases changed after that cursor.
    */
   @GET
   public CaseRows list(
@@ -68,7 +68,7 @@ public class CasesResource {
         .orElseGet(() -> CaseRows.of(casework.lists().casesFrom(who, text, Params.page(page))));
   }
 
-  /** Refer: a new case with its first review. */
+  /** Creates a case and its first review from a referral. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(NARRATIVES)
@@ -88,7 +88,7 @@ public class CasesResource {
         CaseView::reference);
   }
 
-  /** A case with its assessment, as known now or at an earlier instant. */
+  /** Returns a case with its assessment, as known now or at an earlier instant. */
   @GET
   @Path("{reference}")
   public Response one(
@@ -100,7 +100,7 @@ public class CasesResource {
     return AnswerTag.answer(CaseBody.of(view), knownAt, headers).tag(view.tag()).build();
   }
 
-  /** The same with only the parts that are named. */
+  /** Returns only the named parts of a case. */
   @GET
   @Path("{reference}/parts")
   public Response parts(
@@ -116,17 +116,17 @@ public class CasesResource {
         .build();
   }
 
-  /** It is judged and recorded as a reading, however little of it is sent. */
+  /** Loads the case. Access is checked and logged however little of it is returned. */
   private CaseView read(String partnership, String reference, @Nullable String knownAt) {
     Who who = callers.in(partnership);
     Optional<Instant> at = Params.past("knownAt", knownAt, clock.instant());
     return at.flatMap(instant -> casework.cases().view(who, reference, instant))
         .or(() -> at.isPresent() ? Optional.empty() : casework.cases().view(who, reference))
-        .filter(view -> !view.reference().isBlank()) // it was not there yet
+        .filter(view -> !view.reference().isBlank()) // the case did not exist at that instant
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Record an entry: {@code do} says which. */
+  /** Executes the command selected by {@code do} and records its entry. */
   @POST
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)

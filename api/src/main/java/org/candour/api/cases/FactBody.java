@@ -7,9 +7,9 @@ import org.candour.criteria.Value;
 import org.candour.form.Field;
 import org.candour.framework.Framework;
 
-/** One fact of a case: the value as data, and in words. */
+/** A case fact, as a structured value and as text. */
 public record FactBody(String id, String label, Value value, String words) {
-  /** Every fact that somebody has said something about, in the order of the framework. */
+  /** Returns all recorded facts in framework order. */
   public static List<FactBody> all(Framework framework, Facts facts) {
     return framework.facts().values().stream()
         .flatMap(field -> one(field, facts).stream())

@@ -15,7 +15,7 @@ import org.candour.casework.command.Who;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** Finding cases. It is sent, since a name is to stand in no address. */
+/** REST endpoint for case search. Uses POST to keep names out of URLs. */
 @Path("partnerships/{partnership}/find")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped

@@ -29,7 +29,8 @@ import org.candour.casework.store.StoredEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of a case: every entry with its verdict and its hashes, and whether the chain holds.
+ * REST endpoint for a case's journal: each entry with its verdict and hashes, and whether the hash
+ * chain is intact.
  */
 @Path("partnerships/{partnership}/cases/{reference}/journal")
 @Produces(MediaType.APPLICATION_JSON)
@@ -39,7 +40,10 @@ public class JournalResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Every entry, in order; with {@code since}, those after that place. */
+  /**
+   * Returns the entries in order. With {@code since}, returns only those after that sequence
+   * number.
+   */
   @GET
   public Journal read(
       @PathParam("partnership") String partnership,
@@ -71,7 +75,6 @@ public class JournalResource {
         .toList();
   }
 
-  /** The journal of a case. */
   public record Journal(String reference, ChainCheck chain, List<EntryBody> entries)
       implements JsonBody {}
 }

@@ -7,20 +7,20 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.mail.NoticeView;
 import org.candour.pathway.ReviewType;
 
-/** The notices that a case asks for now. */
+/** The notices that a case currently requires. */
 public record NoticesBody(List<Notice> notices) implements JsonBody {
 
   /**
-   * One of them.
+   * A required notice.
    *
-   * @param review absent for a duty of the case itself
-   * @param says what the mail says it is about
-   * @param to who gets it by mail
-   * @param withoutAddress who is meant and has no work email address
-   * @param byHand who else is to be told by no mail from here
+   * @param review absent for a case-level duty
+   * @param says what the email says the notice is about
+   * @param to the email recipients
+   * @param withoutAddress intended recipients who have no work email address
+   * @param byHand other recipients, who must be notified outside the service
    * @param canBeSent whether it can be sent now
-   * @param sent how far it has come; absent where it is not on its way
-   * @param told who was told by mail before, where others are still to be told
+   * @param sent the delivery progress; absent unless it is being sent
+   * @param told the recipients already emailed, if others remain
    */
   public record Notice(
       Optional<String> review,
@@ -48,10 +48,10 @@ public record NoticesBody(List<Notice> notices) implements JsonBody {
     }
   }
 
-  /** How far a notice has come that is not given yet. */
+  /** The delivery progress of a notice that is not yet fully given. */
   public record Sent(Instant since, List<Named> waits, List<Named> failed) {}
 
-  /** Somebody by name. */
+  /** A person's ID and name. */
   public record Named(String person, String name) {}
 
   private static List<Named> named(List<NoticeView.Person> people) {

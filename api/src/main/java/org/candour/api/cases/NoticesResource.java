@@ -11,7 +11,10 @@ import org.candour.api.edge.ApiCallers;
 import org.candour.api.problem.Stopped;
 import org.candour.casework.Casework;
 
-/** The notices that a case asks the caller for now, and whom each reaches by mail. */
+/**
+ * REST endpoint for the notices that the caller currently has to give in a case, with their email
+ * recipients.
+ */
 @Path("partnerships/{partnership}/cases/{reference}/notices")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -19,7 +22,7 @@ public class NoticesResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** All of them, in the order of the framework. */
+  /** Lists the notices in framework order. */
   @GET
   public NoticesBody show(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {

@@ -6,9 +6,9 @@ import org.candour.api.problem.ReasonBody;
 import org.candour.engine.progress.Offer;
 
 /**
- * Something that may be done next, or every reason why not.
+ * A possible next act, with every reason why it would be refused.
  *
- * @param open whether nothing refuses it
+ * @param open whether no rule refuses it
  */
 public record OfferBody(
     Offer.Act act,
@@ -19,7 +19,7 @@ public record OfferBody(
     List<ChoiceBody> options,
     List<AskBody> asks) {
 
-  /** One choice, or every reason why it may not be chosen. */
+  /** An option, with every reason why it cannot be chosen. */
   public record ChoiceBody(
       String id, String label, boolean open, List<ReasonBody> refused, Optional<String> note) {
     static ChoiceBody of(Offer.Choice choice) {
@@ -32,7 +32,6 @@ public record OfferBody(
     }
   }
 
-  /** The offer as it is answered. */
   public static OfferBody of(Offer offer) {
     return new OfferBody(
         offer.act(),

@@ -9,14 +9,14 @@ import org.candour.engine.access.Merged;
 import org.candour.time.When;
 
 /**
- * What a paper of a review puts together.
+ * The assembled content of a review paper.
  *
- * @param paper how it stands; absent while something has to be declared first
- * @param answers what it is drawn from, by when it was given; empty when it is not for whoever asks
- * @param partly whether some of what it is drawn from is kept from whoever asks
- * @param columns what is told of each of the entries that it puts in order; empty when it puts none
- * @param entries those entries, the earliest first
- * @param toDeclare what has to be declared before anything of the case is shown
+ * @param paper its status; absent while a declaration is outstanding
+ * @param answers its source answers in the order given; empty if the caller may not see the paper
+ * @param partly whether some source material is withheld from the caller
+ * @param columns the column headings for the merged entries; empty if the paper merges none
+ * @param entries the merged entries, earliest first
+ * @param toDeclare declarations required before any case content is shown
  */
 public record PaperBody(
     String reference,
@@ -28,7 +28,7 @@ public record PaperBody(
     List<CaseBody.DeclarationBody> toDeclare)
     implements JsonBody {
 
-  /** What was answered at a step, in words, but for the entries that stand in one order. */
+  /** The answers given at a step, as text, excluding merged entries. */
   public record Answers(
       String step,
       String name,
@@ -47,13 +47,12 @@ public record PaperBody(
     }
   }
 
-  /** A question and its answer, in words. */
+  /** A question and its answer, as text. */
   public record Answer(String question, String answer) {}
 
-  /** One entry: whose it is, its date where it has one, and a text for each column. */
+  /** A merged entry: its agency, its date if any, and the text of each column. */
   public record EntryOf(Optional<String> agency, Optional<When> when, List<String> cells) {}
 
-  /** The paper as it is answered. */
   public static PaperBody of(PaperView view) {
     return new PaperBody(
         view.view().reference(),

@@ -12,7 +12,7 @@ import org.candour.api.problem.Stopped;
 import org.candour.casework.Casework;
 import org.candour.edge.Heavy;
 
-/** A paper of a review, put together from what has been answered. */
+/** REST endpoint for a review paper, assembled from recorded answers. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -20,7 +20,7 @@ public class PaperResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** The paper as whoever asks may see it. */
+  /** Returns the paper as visible to the caller. */
   @GET
   @Heavy
   public PaperBody read(

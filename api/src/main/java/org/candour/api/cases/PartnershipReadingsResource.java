@@ -15,8 +15,8 @@ import org.candour.casework.Casework;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has read what is of the partnership and of no one case, for the business unit and the
- * scrutineer; to all others it is not there.
+ * REST endpoint for the access log of partnership data outside any one case. Available to the
+ * business unit and the scrutineer; other callers get 404.
  */
 @Path("partnerships/{partnership}/readings")
 @Produces(MediaType.APPLICATION_JSON)
@@ -25,7 +25,7 @@ public class PartnershipReadingsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** A page of them, the newest first. */
+  /** Returns a page of log entries, newest first. */
   @GET
   public ReadingsBody read(
       @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {

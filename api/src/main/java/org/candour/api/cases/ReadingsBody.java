@@ -7,10 +7,10 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.request.Lists;
 import org.candour.casework.store.ReadKind;
 
-/** A page of those who opened a case, or were refused it. */
+/** A page of the access log, including refused attempts. */
 public record ReadingsBody(List<Row> readings, int page, int pages, long total)
     implements JsonBody {
-  /** Somebody, what they opened of the case, which part of it, and in what capacity. */
+  /** An access log entry: who accessed which part, and in what capacity. */
   public record Row(
       Instant at,
       String name,

@@ -15,7 +15,8 @@ import org.candour.casework.Casework;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has opened a case, for the business unit and the scrutineer; to all others it is not there.
+ * REST endpoint for a case's access log. Available to the business unit and the scrutineer; other
+ * callers get 404.
  */
 @Path("partnerships/{partnership}/cases/{reference}/readings")
 @Produces(MediaType.APPLICATION_JSON)
@@ -24,7 +25,7 @@ public class ReadingsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** A page of them, the newest first. */
+  /** Returns a page of log entries, newest first. */
   @GET
   public ReadingsBody read(
       @PathParam("partnership") String partnership,

@@ -14,21 +14,21 @@ import org.candour.framework.Framework;
 import org.candour.pathway.ReviewType;
 
 /**
- * What a referral asks for, by the policy in force.
+ * The referral forms defined by the policy in force.
  *
- * @param framework the version of the policy
- * @param agencies those for which the caller may refer
+ * @param framework the policy version
+ * @param agencies the agencies on whose behalf the caller may refer
  */
 public record ReferralFormsBody(
     int framework, List<AskBody.OptionBody> agencies, List<FormBody> forms) implements JsonBody {
 
   /**
-   * The form for one type of review.
+   * The referral form for one review type.
    *
-   * @param onlyWhen the cases that it is for; absent: all
-   * @param until the last day on which one may be received
-   * @param facts what belongs into {@code facts}
-   * @param answers what belongs into {@code answers}
+   * @param onlyWhen the condition a case must meet; absent if there is none
+   * @param until the last day on which a referral may be received
+   * @param facts the questions answered under {@code facts}
+   * @param answers the questions answered under {@code answers}
    */
   public record FormBody(
       String type,
@@ -40,18 +40,18 @@ public record ReferralFormsBody(
       List<AskedBody> answers) {}
 
   /**
-   * Something that is asked.
+   * A question on the form.
    *
-   * @param needed whether the referral is refused without an answer, where it is asked at all
-   * @param onlyWhen the cases in which it is asked; absent: all
+   * @param needed whether an answer is required when the question applies
+   * @param onlyWhen the condition under which it applies; absent if it always does
    */
   public record AskedBody(AskBody ask, boolean needed, Optional<TurnsOnBody> onlyWhen) {}
 
   /**
-   * On what something turns.
+   * A condition on the facts of a case.
    *
-   * @param facts the facts that decide it
-   * @param test how, and what it comes to while nothing is known
+   * @param facts the IDs of the facts it reads
+   * @param test the condition, evaluated with no facts known
    */
   public record TurnsOnBody(List<String> facts, FindingBody test) {
     static TurnsOnBody of(Criterion on) {
@@ -92,7 +92,7 @@ public record ReferralFormsBody(
             .toList());
   }
 
-  /** A fact is needed where it decides whether this type of review can be chosen. */
+  /** A fact is required if it determines whether this review type is available. */
   private static AskedBody fact(Field fact, ReviewType type) {
     boolean decides =
         type.onlyWhen().stream().flatMap(Criterion::reads).anyMatch(fact.id()::equals);

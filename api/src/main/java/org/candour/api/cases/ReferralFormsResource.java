@@ -9,14 +9,14 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.api.edge.ApiCallers;
 
-/** What a referral asks for, to be read before one is sent. */
+/** REST endpoint describing the referral forms, for a client to read before referring. */
 @Path("partnerships/{partnership}/referral-forms")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReferralFormsResource {
   @Inject ApiCallers callers;
 
-  /** One form for each type of review, by the policy in force today. */
+  /** Returns one form per review type under the policy in force today. */
   @GET
   public ReferralFormsBody read(@PathParam("partnership") String partnership) {
     return ReferralFormsBody.of(callers.caller(partnership));

@@ -18,18 +18,21 @@ import org.candour.edge.AtMost;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** Earlier cases about the same person. It is sent, since a name is to stand in no address. */
+/**
+ * REST endpoint that finds earlier cases about the same person. Uses POST to keep names out of
+ * URLs.
+ */
 @Path("partnerships/{partnership}/referred-before")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReferredBeforeResource {
-  /** As much as a referral takes. */
+  /** The same body size limit as a referral, in bytes. */
   private static final int NARRATIVES = 256 * 1024;
 
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Those that open for the caller, by the facts of a referral. */
+  /** Returns the cases accessible to the caller that match a referral's facts. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(NARRATIVES)

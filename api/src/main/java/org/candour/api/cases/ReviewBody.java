@@ -11,13 +11,14 @@ import org.candour.pathway.CriteriaTest;
 import org.candour.time.When;
 
 /**
- * One review of a case: its tests limb by limb, its steps, and what may be done next.
+ * A review within a case: its criteria tests with their sub-conditions, its steps and the possible
+ * next acts.
  *
- * @param framework the version it goes by
- * @param opened the receipt of its referral
- * @param agency the agency that referred
- * @param closed what ended it, be it the last of its steps
- * @param prohibits what may not be done in it in such a case
+ * @param framework the framework version it uses
+ * @param opened when its referral was received
+ * @param agency the referring agency
+ * @param closed what ended the review, which may simply be its last step
+ * @param prohibits what is prohibited in this review for such a case
  */
 public record ReviewBody(
     String review,
@@ -31,7 +32,7 @@ public record ReviewBody(
     Optional<ClosedBody> closed,
     List<ReasonBody> prohibits) {
 
-  /** The step that ended a review, and with what. */
+  /** The step that ended a review, and its outcome. */
   public record ClosedBody(String step, String outcome, When when, RuleBody rule) {
     static ClosedBody of(Closed closed) {
       return new ClosedBody(
@@ -39,10 +40,10 @@ public record ReviewBody(
     }
   }
 
-  /** The type of review, by the framework. */
+  /** The review type as defined by the framework. */
   public record TypeBody(String id, String name, RuleBody rule) {}
 
-  /** A test and what it came to. None of them decides. */
+  /** A criteria test and its result. Tests inform a decision but do not make it. */
   public record TestBody(
       RuleBody rule, String name, CriteriaTest.Strength strength, FindingBody finding) {
     static TestBody of(ReviewStanding.TestReport report) {
@@ -54,7 +55,6 @@ public record ReviewBody(
     }
   }
 
-  /** The review as it is answered. */
   public static ReviewBody of(ReviewStanding review) {
     return new ReviewBody(
         review.review(),

@@ -11,15 +11,15 @@ import org.candour.pathway.Step;
 import org.candour.time.When;
 
 /**
- * One step of a review and how it stands.
+ * A review step and its status.
  *
  * @param kind {@code obligation}, {@code decision} or {@code endorsement}
- * @param waitsFor why it cannot begin yet
- * @param outcome what it came to
- * @param place the entry that met it
- * @param planned the day it is planned for, as last set
- * @param silence why it counts as answered though nobody answered in time
- * @param byAgency where each involved agency owes an answer: what each gave
+ * @param waitsFor why it cannot start yet
+ * @param outcome its outcome
+ * @param place the sequence number of the entry that completed it
+ * @param planned its most recently planned date
+ * @param silence why it is deemed answered although no answer arrived in time
+ * @param byAgency each agency's answer, where every involved agency must respond
  */
 public record StepBody(
     String step,
@@ -37,10 +37,9 @@ public record StepBody(
     Optional<ReasonBody> silence,
     Map<String, String> byAgency) {
 
-  /** An option, outcome or answer by its id, with its label. */
+  /** The ID and label of an option, outcome or answer. */
   public record OutcomeBody(String id, String label) {}
 
-  /** The step as it is answered. */
   public static StepBody of(StepStanding standing) {
     Step step = standing.step();
     return new StepBody(

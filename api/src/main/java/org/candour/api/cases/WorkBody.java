@@ -8,7 +8,7 @@ import org.candour.api.view.MeetingRowBody;
 import org.candour.casework.request.Lists;
 import org.candour.time.When;
 
-/** What is due, with the counts and the meetings ahead. */
+/** The work list: tasks due, summary counts and upcoming meetings. */
 public record WorkBody(
     Counts counts,
     List<Row> due,
@@ -21,26 +21,26 @@ public record WorkBody(
     List<ToConfirm> toConfirm)
     implements JsonBody {
   /**
-   * A meeting of a case of which whoever asks has not said whether its record is right.
+   * A meeting record that the caller has yet to confirm or dispute.
    *
-   * @param place the entry that rests on it
-   * @param waits whether that counts only once it is confirmed
+   * @param place the sequence number of the entry based on the meeting
+   * @param waits whether the entry takes effect only once confirmed
    */
   public record ToConfirm(String reference, long place, Instant recorded, boolean waits) {}
 
-  /** A request to open a case that waits for the business unit. */
+  /** A case access request awaiting the business unit's decision. */
   public record Request(String reference, String name, When asked) {}
 
-  /** How much there is. */
+  /** Summary counts. */
   public record Counts(long openCases, long overdue, long dueThisWeek) {}
 
   /**
-   * One thing that is due.
+   * A task that is due.
    *
-   * @param reference the case; empty for what comes round outside any
-   * @param body the body with which it comes round; empty where it stands with none
-   * @param duty the duty outside any one review; absent for a meeting
-   * @param nobody that there is nobody to do it, in words
+   * @param reference the case reference; empty for a recurring obligation outside any case
+   * @param body the body a recurring obligation belongs to; empty if none
+   * @param duty the recurring duty outside any review; absent for a meeting
+   * @param nobody a message, if no user is available to do the task
    */
   public record Row(
       String reference,

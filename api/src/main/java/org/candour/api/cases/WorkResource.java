@@ -14,7 +14,7 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Who;
 import org.jspecify.annotations.Nullable;
 
-/** The work list of the signed-in person. */
+/** REST endpoint for the caller's work list. */
 @Path("partnerships/{partnership}/work")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -22,7 +22,7 @@ public class WorkResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** What is due, soonest first; with {@code mine}, what the person themselves owes. */
+  /** Returns the tasks due, soonest first. With {@code mine}, returns only the caller's own. */
   @GET
   public WorkBody work(
       @PathParam("partnership") String partnership,

@@ -1,6 +1,6 @@
 /**
- * Cases: referral, assessment, entries, journal and the work list. May import the platform core and
- * the other parts of the interface that have no resources.
+ * REST endpoints for cases: referral, assessment, entries, journal and work list. May depend on the
+ * platform core and on API packages that have no endpoints of their own.
  */
 @NullMarked
 package org.candour.api.cases;

@@ -15,20 +15,22 @@ import org.candour.proof.Octets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tag over all that an answer says. The ETag will not do for that: it stays while a day passes, a
- * name changes, or somebody may see more or less.
+ * Supports conditional GET with a hash of the whole response, sent as {@code Candour-Answer-Tag}.
+ *
+ * <p>The ETag cannot serve as a cache validator, because it stays the same when a day passes, a
+ * name changes or the caller's permissions change.
  */
 public final class AnswerTag {
   private static final String HEADER = "Candour-Answer-Tag";
 
-  /** The moment of asking is another each time. */
+  /** Jackson mix-in that excludes timestamps, which differ on every request, from the hash. */
   @JsonIgnoreProperties({"knownAt", "about"})
   private interface Timeless {}
 
-  /** Of an answer that says at which moment it was given. */
+  /** A response that includes the time at which it was produced. */
   public interface Timed extends JsonBody {}
 
-  /** In one order, which maps have not from one node to another. */
+  /** Sorts map entries, because their iteration order differs between nodes. */
   private static final ObjectWriter WRITER =
       Wire.MAPPER
           .copy()
@@ -38,9 +40,9 @@ public final class AnswerTag {
   private AnswerTag() {}
 
   /**
-   * The answer with its tag, or 304 for whoever has it.
+   * Builds the response with its tag, or 304 if the tag matches {@code If-None-Match}.
    *
-   * @param knownAt the moment as it was asked for, if one was
+   * @param knownAt the raw {@code knownAt} query parameter, if given
    */
   public static Response.ResponseBuilder answer(
       Timed body, @Nullable String knownAt, HttpHeaders headers) {

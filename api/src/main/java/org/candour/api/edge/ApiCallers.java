@@ -29,7 +29,7 @@ public class ApiCallers {
   @Inject Sandboxing sandboxing;
   @Inject Instance<SignIns> demoUsers;
 
-  /** The signed-in person. */
+  /** Returns the ID of the authenticated user. */
   public PersonId person() {
     return PersonId.of(token.getSubject()).orElseThrow(() -> new Stopped(Problems.notSignedIn()));
   }
@@ -42,8 +42,8 @@ public class ApiCallers {
   }
 
   /**
-   * The signed-in person under the partnership of the address. In a sandbox they are whom they play
-   * there, as on its pages.
+   * Returns the authenticated user in the partnership named by the URL. In a sandbox, returns the
+   * person they are impersonating, as the pages do.
    */
   public Who in(String partnership) {
     PartnershipId p = partnership(partnership).orElseThrow(Stopped::notFound);
@@ -51,7 +51,10 @@ public class ApiCallers {
         p, sandboxing.enter(p, person()).flatMap(SandboxState::plays).orElseGet(this::person));
   }
 
-  /** What they hold there; nothing held is as if there were no such partnership. */
+  /**
+   * Returns the caller's access in the partnership. Responds 404 if they have no role there, as if
+   * it did not exist.
+   */
   public Caller caller(String partnership) {
     return casework.partnerships().caller(in(partnership)).orElseThrow(Stopped::notFound);
   }

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Its answers are compressed for whoever takes that. Never on what answers a secret, or repeats
- * words of the address: by the length of compressed answers the one can be guessed with the other.
+ * Enables gzip for a resource's responses. Never use it where a response contains a secret or
+ * echoes the URL, because compressed lengths can then reveal the secret (the BREACH attack).
  */
 @NameBinding
 @Retention(RetentionPolicy.RUNTIME)

@@ -10,8 +10,8 @@ import org.candour.api.json.BadInput;
 import org.candour.api.json.LaterCodes;
 
 /**
- * A program may say which description it was written against. The answer is written by that one,
- * and names it.
+ * Validates the header in which a client names the dated API version it was written against. The
+ * response is written for that version and echoes the header.
  */
 @Provider
 public class DescriptionDate implements ContainerRequestFilter, ContainerResponseFilter {

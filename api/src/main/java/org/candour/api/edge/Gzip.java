@@ -16,19 +16,22 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compresses an answer. Its ETag stays as it is, since programs send that back as If-Match. */
+/**
+ * Compresses responses with gzip. Leaves the ETag unchanged, because clients send it back as {@code
+ * If-Match}.
+ */
 @Provider
 @Compressed
 public class Gzip implements ContainerResponseFilter, WriterInterceptor {
   private static final String GZIP = "gzip";
 
-  /** With a weight of 0 it is refused. */
+  /** Matches {@code gzip} in {@code Accept-Encoding} unless its quality value is 0. */
   private static final Pattern TAKEN =
       Pattern.compile("(?i)gzip(\\s*;\\s*q=(1|0\\.0*[1-9])[.0-9]*)?");
 
   /**
-   * A problem repeats what was sent, so it goes as it is. Its headers are the same everywhere too,
-   * so that they tell nothing of what is there.
+   * Skips error responses: they echo input, and their headers must be identical on all endpoints so
+   * as not to reveal what exists.
    */
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext answer) {
@@ -46,7 +49,9 @@ public class Gzip implements ContainerResponseFilter, WriterInterceptor {
         && Arrays.stream(accepted.split(",")).map(String::strip).anyMatch(TAKEN.asMatchPredicate());
   }
 
-  /** Nothing is sent until all is written, so that a fault on the way can still be answered. */
+  /**
+   * Buffers the output, so that a failure during serialisation can still produce an error response.
+   */
   @Override
   public void aroundWriteTo(WriterInterceptorContext answer) throws IOException {
     if (!GZIP.equals(answer.getHeaders().getFirst(HttpHeaders.CONTENT_ENCODING))) {

@@ -4,7 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body that may not be longer than it says here, however long it claims to be. */
+/** Enforces a size limit on a request body as it is read, regardless of its declared length. */
 final class LimitedStream extends FilterInputStream {
   private final int limit;
   private long read;

@@ -9,9 +9,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.ext.Provider;
 
 /**
- * No address of this interface takes a form. It is refused before anything reads one: what the
- * pages bring along for forms looks at the forms of this interface too, and fails at a broken
- * escape.
+ * Rejects URL-encoded forms with 415 before anything parses them. No API endpoint accepts one, and
+ * the form handling installed for the pages would also run here and fail on a malformed escape.
  */
 @Provider
 @PreMatching

@@ -6,7 +6,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.ext.Provider;
 
-/** Answers are about people: nothing between here and the caller may keep them. */
+/** Forbids caching of API responses, because they contain personal data. */
 @Provider
 public class NotStored implements ContainerResponseFilter {
   @Override

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** May be read by anybody: it says nothing of any partnership. Everything else needs a sign-in. */
+/**
+ * Marks a resource that needs no authentication because it exposes no partnership data. All other
+ * resources require it.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface OpenToAll {}

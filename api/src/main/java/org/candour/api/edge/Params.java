@@ -9,16 +9,16 @@ import org.candour.casework.ChangeMark;
 import org.candour.time.When;
 import org.jspecify.annotations.Nullable;
 
-/** What stands behind the question mark of an address. */
+/** Parses and validates query parameters. */
 public final class Params {
   private Params() {}
 
-  /** A page number from 1; the first when there is none. */
+  /** Parses a one-based page number, defaulting to 1. */
   public static int page(@Nullable String given) {
     return given == null ? 1 : fromOne("page", given);
   }
 
-  /** The number of a version. */
+  /** Parses a version number. */
   public static int version(String given) {
     return fromOne("version", given);
   }
@@ -30,7 +30,7 @@ public final class Params {
     return Integer.parseInt(given);
   }
 
-  /** A whole number from 0; 0 when there is none. */
+  /** Parses a non-negative integer, defaulting to 0. */
   public static long counter(String name, @Nullable String given) {
     if (given != null && !given.matches("[0-9]{1,15}")) {
       throw BadInput.of(name, "“" + name + "” takes a whole number from 0.");
@@ -38,7 +38,7 @@ public final class Params {
     return given == null ? 0 : Long.parseLong(given);
   }
 
-  /** The mark of an earlier answer, or 0 for the beginning. */
+  /** Parses a cursor from an earlier response, or 0 for the beginning. */
   public static Optional<ChangeMark> mark(String name, @Nullable String given) {
     return Optional.ofNullable(given)
         .map(
@@ -53,7 +53,7 @@ public final class Params {
                                     + "” takes the “mark” of an earlier answer as it was, or 0.")));
   }
 
-  /** Yes or no; no when there is none. */
+  /** Parses {@code true} or {@code false}, defaulting to false. */
   public static boolean yes(String name, @Nullable String given) {
     if (given != null && !given.equals("true") && !given.equals("false")) {
       throw BadInput.of(name, "“" + name + "” takes true or false.");
@@ -61,7 +61,7 @@ public final class Params {
     return "true".equals(given);
   }
 
-  /** A day such as 2026-01-14. */
+  /** Parses an ISO date such as 2026-01-14. */
   public static Optional<LocalDate> day(String name, @Nullable String given) {
     return Optional.ofNullable(given)
         .map(
@@ -77,8 +77,8 @@ public final class Params {
   }
 
   /**
-   * An instant that has come; a day means its end, today this moment. A plus sign that arrives as a
-   * space is meant as a plus.
+   * Parses an instant that is not in the future. A date means the end of that day, or now if it is
+   * today. A space is read as an unencoded plus sign.
    */
   public static Optional<Instant> past(String name, @Nullable String given, Instant now) {
     return Optional.ofNullable(given).map(text -> past(name, moment(name, text), now));

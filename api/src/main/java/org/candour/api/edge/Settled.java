@@ -14,19 +14,19 @@ import org.candour.api.problem.Stopped;
 import org.candour.casework.command.Outcome;
 
 /**
- * Turns what became of a command into an answer.
+ * Maps a command's outcome to an HTTP response.
  *
- * @param body how the state is answered
- * @param tag the tag of the state
+ * @param body converts the state to a response body
+ * @param tag returns the state's ETag
  */
 public record Settled<T>(Function<T, Object> body, Function<T, String> tag) {
 
-  /** The answer: the state as it is now, or the problem. */
+  /** Returns the current state on success, otherwise a problem response. */
   public Response answer(Outcome<T> outcome) {
     return now(outcome).build();
   }
 
-  /** The answer that says where the new thing is: below the address that it was sent to. */
+  /** Returns 201 on success, with a {@code Location} below the request URL. */
   public Response created(Outcome<T> outcome, UriInfo here, Function<T, String> name) {
     Response.ResponseBuilder answer = now(outcome);
     return outcome instanceof Outcome.Done<T> done
@@ -37,7 +37,9 @@ public record Settled<T>(Function<T, Object> body, Function<T, String> tag) {
         : answer.build();
   }
 
-  /** As a path: in full it would repeat the {@code Host} that the request claims. */
+  /**
+   * Returns only the path, because an absolute URL would echo the untrusted {@code Host} header.
+   */
   private static URI below(UriInfo here, String name) {
     URI whole = here.getAbsolutePathBuilder().path(name).build();
     return URI.create(whole.getRawPath());
@@ -56,7 +58,7 @@ public record Settled<T>(Function<T, Object> body, Function<T, String> tag) {
     throw outcome instanceof Outcome.KeyReused<T> ? keyReused() : Stopped.notFound();
   }
 
-  /** The answer where nothing of a state is shown, and nothing can have changed since. */
+  /** Maps the outcome of a command that has no ETag and no optimistic locking. */
   public static <T> Response plainly(
       Outcome<T> outcome, Response.Status status, Function<T, Object> body) {
     if (outcome instanceof Outcome.Done<T> done) {
@@ -68,7 +70,7 @@ public record Settled<T>(Function<T, Object> body, Function<T, String> tag) {
     throw outcome instanceof Outcome.KeyReused<T> ? keyReused() : Stopped.notFound();
   }
 
-  /** The answer that says where the new thing is, where nothing of it can change. */
+  /** Returns 201 on success, with a {@code Location} and no ETag, for an immutable resource. */
   public static <T> Response made(
       Outcome<T> outcome, UriInfo here, Function<T, String> name, Function<T, Object> body) {
     Response answer = plainly(outcome, Response.Status.CREATED, body);
@@ -77,7 +79,7 @@ public record Settled<T>(Function<T, Object> body, Function<T, String> tag) {
         : answer;
   }
 
-  /** The state with its tag. */
+  /** Returns 200 with the state and its ETag. */
   public Response.ResponseBuilder ok(T state) {
     return Response.ok(body.apply(state)).tag(new EntityTag(tag.apply(state)));
   }

@@ -13,7 +13,10 @@ import org.candour.api.problem.Problems;
 import org.candour.api.problem.Stopped;
 import org.jspecify.annotations.Nullable;
 
-/** Lets nobody through without a token that holds, except to what is marked {@link OpenToAll}. */
+/**
+ * Rejects requests without a valid bearer token, except those to resources marked {@link
+ * OpenToAll}.
+ */
 @Provider
 @Priority(Priorities.AUTHENTICATION)
 public class SignedInOnly implements ContainerRequestFilter {

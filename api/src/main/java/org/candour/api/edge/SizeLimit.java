@@ -14,12 +14,15 @@ import org.candour.api.problem.Stopped;
 import org.candour.edge.LongBody;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a body over its address's limit: by its stated length, or as soon as it is longer. */
+/**
+ * Rejects a body over the endpoint's size limit, either from its {@code Content-Length} or as soon
+ * as too much has been read.
+ */
 @Provider
 public class SizeLimit implements ContainerRequestFilter {
   private static final int KILOBYTE = 1024;
 
-  /** What an address takes that says nothing of its own. */
+  /** The limit for endpoints that declare none. */
   private static final int USUAL = 16 * KILOBYTE;
 
   @Context @Nullable ResourceInfo resource;
@@ -36,8 +39,8 @@ public class SizeLimit implements ContainerRequestFilter {
   }
 
   /**
-   * The answer to a body that is too long. What is still on its way is thrown away up to a bound,
-   * and the connection is closed: bytes left on it would be taken for the next request.
+   * Creates the error for an oversized body. Discards a bounded amount of the remainder and closes
+   * the connection, because leftover bytes would be parsed as the next request.
    */
   static Stopped tooLarge(int limit, InputStream rest) {
     LongBody.throwAway(rest);
@@ -48,7 +51,7 @@ public class SizeLimit implements ContainerRequestFilter {
         Map.of("Connection", "close"));
   }
 
-  /** A limit in words: each is a whole number of kilobytes or megabytes. */
+  /** Formats a limit, which is always a whole number of kilobytes or megabytes. */
   private static String words(int limit) {
     int kilobytes = limit / KILOBYTE;
     return kilobytes < KILOBYTE ? kilobytes + " KB" : kilobytes / KILOBYTE + " MB";

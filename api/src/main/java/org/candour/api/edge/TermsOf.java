@@ -19,28 +19,32 @@ import org.candour.journal.Basis;
 import org.candour.time.When;
 
 /**
- * The terms of a command: basis, when it happened and why from the form; key and tag from headers.
+ * Parses command options: the basis, event time and justification from the body, and the
+ * idempotency key and {@code If-Match} ETag from the headers.
  */
 public record TermsOf(HttpHeaders headers) {
   private static final Pattern TAG = Pattern.compile("\"([!#-~]{1,200})\"");
   private static final Map<String, Basis> BASES = Codes.all(Basis.class);
 
-  /** What was always taken without a tag still is; one that is sent is compared. */
+  /**
+   * Commands for which {@code If-Match} stays optional for backward compatibility. It is still
+   * checked if sent.
+   */
   private static final Set<Class<?>> MAY_LACK_A_TAG =
       Set.of(Command.Extend.class, Command.RaiseDisagreement.class);
 
-  /** The terms in this form and these headers. */
+  /** Parses the options from both body and headers. */
   public Terms in(Form form) {
     Terms body = of(form);
     return new Terms(body.basis(), body.happened(), body.why(), seen(), key());
   }
 
-  /** An act, now, that takes nothing but a key. */
+  /** Returns the options for an act done now, with only the idempotency key. */
   public Terms now() {
     return new Terms(Basis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), key());
   }
 
-  /** The terms in a form alone: it rests on nothing seen and has no key. */
+  /** Parses the options from the body alone, with no ETag or idempotency key. */
   public static Terms of(Form form) {
     Basis basis = form.optionalOneOf("basis", BASES).orElse(Basis.ACT);
     Optional<When> happened = form.optionalWhen("happened");
@@ -48,7 +52,7 @@ public record TermsOf(HttpHeaders headers) {
     return new Terms(basis, happened, why, Optional.empty(), Optional.empty());
   }
 
-  /** Refuses a command that rests on what was seen when it does not say what that was. */
+  /** Rejects a command that needs optimistic locking if no {@code If-Match} was sent. */
   public static Terms resting(Command command, Terms terms) {
     if (command.restsOnView()
         && !MAY_LACK_A_TAG.contains(command.getClass())
@@ -58,7 +62,7 @@ public record TermsOf(HttpHeaders headers) {
     return terms;
   }
 
-  /** The tag of what was seen, which has to be there. */
+  /** Returns the ETag in {@code If-Match}, rejecting the request if there is none. */
   public String seenTag() {
     return seen().orElseThrow(TermsOf::tagNeeded);
   }

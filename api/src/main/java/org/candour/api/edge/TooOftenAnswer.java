@@ -10,7 +10,7 @@ import org.candour.api.problem.ProblemType;
 import org.candour.api.problem.Stopped;
 import org.candour.edge.NotTooOften;
 
-/** Answers that something was asked too often. */
+/** Rate limit filter for the REST API. Responds with a problem and {@code Retry-After}. */
 @Provider
 @Priority(Priorities.AUTHORIZATION)
 public class TooOftenAnswer extends NotTooOften {

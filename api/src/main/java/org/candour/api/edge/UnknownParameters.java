@@ -21,12 +21,12 @@ import org.candour.rule.Nearest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands behind a question mark and is not known there was always passed over, and still is.
- * The answer names it, so that a misspelt one is found.
+ * Names unknown query parameters in a response header, to help clients find misspellings. They are
+ * otherwise ignored, for backward compatibility.
  */
 @Provider
 public class UnknownParameters implements ContainerResponseFilter {
-  /** The header that names them. */
+  /** The response header that lists them. */
   public static final String HEADER = "Candour-Unknown-Parameters";
 
   private static final int MOST = 10;
@@ -51,7 +51,7 @@ public class UnknownParameters implements ContainerResponseFilter {
     try {
       return address.getQueryParameters().keySet();
     } catch (IllegalArgumentException broken) {
-      return Set.of(); // that it cannot be read was answered already
+      return Set.of(); // the malformed query has already produced an error response
     }
   }
 
@@ -66,7 +66,7 @@ public class UnknownParameters implements ContainerResponseFilter {
     return on instanceof QueryParam its ? Stream.of(its.value()) : Stream.empty();
   }
 
-  /** As "pge (page?), colour"; anything but letters and digits is written as in an address. */
+  /** Formats the unknown names, URL-encoded and with suggestions, such as "pge (page?), colour". */
   static String unknown(Set<String> sent, Set<String> known) {
     return sent.stream()
         .filter(name -> !known.contains(name))

@@ -1,7 +1,7 @@
 /**
- * What every request passes: who asks and under which partnership, how large a body may be, and on
- * what terms a command is given. May import the platform core, {@code api.json}, {@code
- * api.problem}.
+ * Filters and helpers common to all API requests: resolving the caller and partnership, body size
+ * limits and command options. May depend on the platform core and on the API's JSON and error
+ * handling.
  */
 @NullMarked
 package org.candour.api.edge;

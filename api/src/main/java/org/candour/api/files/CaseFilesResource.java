@@ -24,7 +24,7 @@ import org.candour.edge.AtMost;
 import org.candour.journal.StepOf;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a case and of what is done in it. */
+/** REST endpoint for files attached to a case or its steps. */
 @Path("partnerships/{partnership}/cases/{reference}/files")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -32,14 +32,14 @@ public class CaseFilesResource {
   @Inject ApiCallers callers;
   @Inject FilesDesk desk;
 
-  /** All that whoever asks may see, the newest first. */
+  /** Lists the files visible to the caller, newest first. */
   @GET
   public FilesBody list(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
     return desk.list(callers.in(partnership), new Where.InCase(reference));
   }
 
-  /** Attach the file that is sent, to the case or to what is done in one of its steps. */
+  /** Attaches the request body as a file to the case or one of its steps. */
   @POST
   @Consumes(MediaType.APPLICATION_OCTET_STREAM)
   @AtMost(FilesDesk.MOST)
@@ -76,7 +76,7 @@ public class CaseFilesResource {
     return Optional.of(new StepOf(review, step));
   }
 
-  /** The file itself. */
+  /** Downloads a file. */
   @GET
   @Path("{file}")
   @Produces(MediaType.WILDCARD)

@@ -10,9 +10,9 @@ import org.candour.journal.StepOf;
 /**
  * An attached file.
  *
- * @param place the entry that attached it, by which it is replaced and erased
- * @param name absent once it is erased, as its hash is
- * @param earlier the versions before it, the newest first
+ * @param place the sequence number of the entry that attached it, used to replace or erase it
+ * @param name absent after erasure, like the hash
+ * @param earlier previous versions, newest first
  */
 public record FileBody(
     String file,

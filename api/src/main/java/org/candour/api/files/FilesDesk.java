@@ -21,10 +21,13 @@ import org.candour.edge.FileAnswer;
 import org.candour.edge.LongBody;
 import org.jspecify.annotations.Nullable;
 
-/** What is the same for the files of a case and of a meeting. */
+/** Request handling shared by the case and meeting file endpoints. */
 @ApplicationScoped
 public class FilesDesk {
-  /** More than any service is set to take: how large a file may be is said in the refusal. */
+  /**
+   * A body size ceiling above any configured file size limit, so that the rejection can state the
+   * configured limit instead.
+   */
   public static final int MOST = 1024 * 1024 * 1024;
 
   @Inject Attachments attachments;

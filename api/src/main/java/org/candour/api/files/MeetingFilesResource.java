@@ -21,7 +21,7 @@ import org.candour.casework.files.Where;
 import org.candour.edge.AtMost;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a meeting. */
+/** REST endpoint for files attached to a meeting. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/files")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -29,7 +29,7 @@ public class MeetingFilesResource {
   @Inject ApiCallers callers;
   @Inject FilesDesk desk;
 
-  /** All of them, the newest first. */
+  /** Lists the files, newest first. */
   @GET
   public FilesBody list(
       @PathParam("partnership") String partnership,
@@ -38,7 +38,7 @@ public class MeetingFilesResource {
     return desk.list(callers.in(partnership), new Where.AtMeeting(body, meeting));
   }
 
-  /** Attach the file that is sent. */
+  /** Attaches the request body as a file. */
   @POST
   @Consumes(MediaType.APPLICATION_OCTET_STREAM)
   @AtMost(FilesDesk.MOST)
@@ -60,7 +60,7 @@ public class MeetingFilesResource {
         here);
   }
 
-  /** The file itself. */
+  /** Downloads a file. */
   @GET
   @Path("{file}")
   @Produces(MediaType.WILDCARD)

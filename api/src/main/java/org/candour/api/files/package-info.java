@@ -1,6 +1,6 @@
 /**
- * Files of cases, steps and meetings. May import the platform core and the other parts of the
- * interface that have no resources.
+ * REST endpoints for files attached to cases, steps and meetings. May depend on the platform core
+ * and on API packages that have no endpoints of their own.
  */
 @NullMarked
 package org.candour.api.files;

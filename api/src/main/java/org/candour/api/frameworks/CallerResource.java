@@ -14,8 +14,10 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.request.Caller;
 
 /**
- * What the signed-in person holds in one partnership. It stands at the same path as the meetings: a
- * shorter one would never be asked, since the longest path of a class is taken first.
+ * REST endpoint for the caller's roles in a partnership.
+ *
+ * <p>Its class-level path equals that of the meetings resource. JAX-RS selects the longest matching
+ * class path, so a shorter one would never be reached.
  */
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
@@ -23,7 +25,7 @@ import org.candour.casework.request.Caller;
 public class CallerResource {
   @Inject ApiCallers callers;
 
-  /** Their capacities in words, and the framework in force today. */
+  /** Returns the caller's capacities and the framework version in force today. */
   @GET
   public CallerBody one(@PathParam("partnership") String partnership) {
     Caller caller = callers.caller(partnership);
@@ -37,10 +39,10 @@ public class CallerResource {
   }
 
   /**
-   * Where the person stands.
+   * The caller's roles in a partnership.
    *
-   * @param capacities what they hold, in words
-   * @param runs whether they hold a post of the business unit
+   * @param capacities the roles, as text
+   * @param runs whether the caller has a post in the business unit
    * @param framework the version in force today
    */
   public record CallerBody(

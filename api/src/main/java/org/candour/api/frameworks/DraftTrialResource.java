@@ -18,7 +18,7 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.candour.proof.Octets;
 
-/** A draft of the policy and the cases that are running: what it would change for them. */
+/** REST endpoint for a dry run of a policy draft against open cases. */
 @Path("partnerships/{partnership}/drafts")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -26,7 +26,7 @@ public class DraftTrialResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Begin to try its newest text on every running case. */
+  /** Starts a dry run of the draft's latest text on all open cases. */
   @POST
   @Path("{draft}/trial")
   @Paced(Pace.TRIAL)
@@ -48,7 +48,7 @@ public class DraftTrialResource {
         .build();
   }
 
-  /** How far that has come, and what it found. */
+  /** Returns the dry run's progress and findings. */
   @GET
   @Path("{draft}/trial")
   public RunningCasesBody tried(

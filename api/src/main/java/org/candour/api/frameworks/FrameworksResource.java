@@ -18,7 +18,7 @@ import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.StoredFramework;
 
-/** The published versions of a partnership's framework, as published. */
+/** REST endpoint for the published versions of a partnership's framework. */
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -26,14 +26,14 @@ public class FrameworksResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Every version, oldest first. */
+  /** Lists all versions, oldest first. */
   @GET
   public Versions all(@PathParam("partnership") String partnership) {
     Caller caller = callers.caller(partnership);
     return new Versions(stored(caller).stream().map(f -> version(f, caller)).toList());
   }
 
-  /** One version with its text. */
+  /** Returns one version with its text. */
   @GET
   @Path("{version}")
   public Published one(
@@ -61,15 +61,14 @@ public class FrameworksResource {
         stored.sha256().hex());
   }
 
-  /** Every version. */
   public record Versions(List<Version> versions) implements JsonBody {}
 
   /**
-   * One version.
+   * A published version.
    *
-   * @param inForce whether it is the one in force today
-   * @param changes what it says has changed, for the one in force
-   * @param sha256 of the text as published, in hex
+   * @param inForce whether it is in force today
+   * @param changes its summary of changes, given only for the version in force
+   * @param sha256 the hex digest of the published text
    */
   public record Version(
       int version,
@@ -79,6 +78,6 @@ public class FrameworksResource {
       Optional<String> changes,
       String sha256) {}
 
-  /** A version with its text, in YAML as published. */
+  /** A version with its published YAML. */
   public record Published(Version version, String text) implements JsonBody {}
 }

@@ -7,11 +7,11 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.moves.MoveView;
 
 /**
- * How running cases come to go by a version, one after the other.
+ * The progress of migrating open cases to a framework version.
  *
- * @param by who began it; absent where nobody has
- * @param refused how many stay on their version
- * @param staying those of them that open for the caller, with why
+ * @param by the user who started the migration; absent if none has been started
+ * @param refused the number of cases that stay on their current version
+ * @param staying those of the refused cases that the caller can access, with reasons
  */
 public record MovesBody(
     int version,
@@ -24,10 +24,10 @@ public record MovesBody(
     List<Stays> staying)
     implements JsonBody {
 
-  /** A case that stays on its version. */
+  /** A case that could not be migrated. */
   public record Stays(String reference, String why) {}
 
-  /** That nobody has moved any case to it. */
+  /** Creates the response for a version to which no migration has been started. */
   static MovesBody none(int version) {
     return new MovesBody(version, Optional.empty(), Optional.empty(), 0, 0, 0, 0, List.of());
   }

@@ -32,8 +32,8 @@ import org.candour.edge.Paced;
 import org.candour.proof.Octets;
 
 /**
- * A published version and the cases that are running: what it would change for them, and which of
- * them go by it from now on.
+ * REST endpoint for dry runs of a published version against open cases, and for migrating cases to
+ * it.
  */
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
@@ -61,7 +61,7 @@ public class MovesResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Begin to try it on every running case. */
+  /** Starts a dry run on all open cases. */
   @POST
   @Path("{version}/cases")
   @Paced(Pace.TRIAL)
@@ -82,7 +82,7 @@ public class MovesResource {
         .build();
   }
 
-  /** How far that has come, and what it found. */
+  /** Returns the dry run's progress and findings. */
   @GET
   @Path("{version}/cases")
   public RunningCasesBody tried() {
@@ -93,7 +93,7 @@ public class MovesResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Stop it. What it found until then stays. */
+  /** Stops the dry run, keeping its findings so far. */
   @POST
   @Path("{version}/cases/stop")
   public RunningCasesBody stop() {
@@ -101,7 +101,7 @@ public class MovesResource {
     return tried();
   }
 
-  /** Let cases go by it: those that are named, else all that can. */
+  /** Starts migrating the named cases or, if none are named, all eligible cases. */
   @POST
   @Path("{version}/moves")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -114,7 +114,7 @@ public class MovesResource {
         casework.moves().begin(who(), command, terms), Response.Status.ACCEPTED, MovesBody::of);
   }
 
-  /** How far that has come, and which cases stay on their version. */
+  /** Returns the migration's progress and the cases that could not be migrated. */
   @GET
   @Path("{version}/moves")
   public MovesBody moved() {
@@ -133,7 +133,7 @@ public class MovesResource {
         .orElseGet(() -> MovesBody.none(asked));
   }
 
-  /** Stop it. Those that wait stay on their version. */
+  /** Stops the migration. Cases still queued keep their current version. */
   @POST
   @Path("{version}/moves/stop")
   public MovesBody leave() {

@@ -11,7 +11,7 @@ import org.candour.api.edge.ApiCallers;
 import org.candour.api.json.JsonBody;
 import org.candour.casework.Casework;
 
-/** The partnerships in which the signed-in person holds something. */
+/** REST endpoint listing the partnerships in which the caller has a role. */
 @Path("partnerships")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -19,7 +19,7 @@ public class PartnershipsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** All of them, by name. */
+  /** Lists them in name order. */
   @GET
   public Partnerships all() {
     return new Partnerships(
@@ -28,9 +28,7 @@ public class PartnershipsResource {
             .toList());
   }
 
-  /** A list of partnerships. */
   public record Partnerships(List<Partnership> partnerships) implements JsonBody {}
 
-  /** One partnership. */
   public record Partnership(String partnership, String name) {}
 }

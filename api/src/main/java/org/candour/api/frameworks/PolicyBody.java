@@ -11,12 +11,12 @@ import org.candour.config.plain.PlainPolicy;
 import org.candour.config.plain.Statement;
 import org.candour.rule.Saying;
 
-/** A policy in plain words: every statement with the rule it rests on. */
+/** A policy in plain English, with the rule behind each statement. */
 public record PolicyBody(
     String partnership, int version, List<GlossaryBody> glossaries, List<ChapterBody> chapters)
     implements JsonBody {
 
-  /** Names and settings. */
+  /** A glossary of names and settings. */
   public record GlossaryBody(String id, String title, List<TermBody> terms) {
     static GlossaryBody of(Glossary glossary) {
       return new GlossaryBody(
@@ -25,9 +25,9 @@ public record PolicyBody(
   }
 
   /**
-   * A name or setting and what it means.
+   * A name or setting and its meaning.
    *
-   * @param reading the reading taken where the document is unclear
+   * @param reading the interpretation used where the document is unclear
    */
   public record TermBody(String name, String means, Optional<String> reading) {
     static TermBody of(Glossary.Term term) {
@@ -35,7 +35,7 @@ public record PolicyBody(
     }
   }
 
-  /** A part with a heading. */
+  /** A titled section. */
   public record ChapterBody(
       String id, String title, List<ClauseBody> clauses, List<ChapterBody> chapters) {
     static ChapterBody of(Chapter chapter) {
@@ -48,9 +48,9 @@ public record PolicyBody(
   }
 
   /**
-   * One rule and what the engine makes of it.
+   * A rule and statements of how the engine applies it.
    *
-   * @param beside the rules that the same part of the framework carries with it
+   * @param beside further rules attached to the same section of the framework
    */
   public record ClauseBody(RuleBody rule, List<RuleBody> beside, List<StatementBody> statements) {
     static ClauseBody of(Clause clause) {
@@ -62,10 +62,10 @@ public record PolicyBody(
   }
 
   /**
-   * One statement.
+   * A statement about a rule.
    *
-   * @param topic what it is about, in a word or two
-   * @param silent whether it says that the framework sets nothing
+   * @param topic its subject, in a word or two
+   * @param silent whether it reports that the framework sets nothing
    */
   public record StatementBody(String topic, String says, List<SayingBody> parts, boolean silent) {
     static StatementBody of(Statement statement) {
@@ -77,7 +77,7 @@ public record PolicyBody(
     }
   }
 
-  /** A line with what stands below it. */
+  /** A line of text with its nested lines. */
   public record SayingBody(String says, List<SayingBody> parts) {
     static SayingBody of(Saying saying) {
       return new SayingBody(saying.says(), saying.parts().stream().map(SayingBody::of).toList());

@@ -13,7 +13,7 @@ import org.candour.config.plain.PlainPolicy;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** A published version in plain words, as data or to be read. */
+/** REST endpoint for a published version in plain English, as JSON or Markdown. */
 @Path("partnerships/{partnership}/frameworks")
 @RequestScoped
 public class PolicyResource {
@@ -22,7 +22,7 @@ public class PolicyResource {
   @Inject ApiCallers callers;
   @Inject PublishedVersions published;
 
-  /** Every statement with the rule it rests on. */
+  /** Returns each statement with its rule, as JSON. */
   @GET
   @Path("{version}/policy")
   @Paced(Pace.POLICY)
@@ -32,7 +32,7 @@ public class PolicyResource {
     return PolicyBody.of(plain(partnership, version));
   }
 
-  /** The same in Markdown. Whoever says nothing of a format gets data. */
+  /** Returns the policy as Markdown. JSON is the default if the client states no preference. */
   @GET
   @Path("{version}/policy")
   @Paced(Pace.POLICY)

@@ -8,12 +8,12 @@ import org.candour.casework.request.Caller;
 import org.candour.config.FrameworkReader;
 import org.candour.framework.Framework;
 
-/** The published versions of a partnership's framework, read. */
+/** Loads and parses published versions of a partnership's framework. */
 @RequestScoped
 public class PublishedVersions {
   @Inject Casework casework;
 
-  /** The version of this number; "not found" when there is none. */
+  /** Returns the given version, or responds 404. */
   Framework one(Caller caller, String version) {
     return casework.partnerships().frameworks(caller.who()).stream()
         .filter(f -> Integer.toString(f.version()).equals(version))

@@ -10,10 +10,10 @@ import org.candour.casework.store.moves.Trials.TrialRow;
 import org.candour.engine.trial.Difference;
 
 /**
- * What a policy would change for the running cases, as far as it was tried.
+ * The findings so far of a dry run: what a policy would change for open cases.
  *
- * @param sha256 of the text that was tried, in hex
- * @param others how many change or stay that do not open for the caller
+ * @param sha256 the hex digest of the policy text used
+ * @param others the number of changed or unmigratable cases that the caller cannot access
  */
 public record RunningCasesBody(
     TrialRow.State state,
@@ -30,9 +30,10 @@ public record RunningCasesBody(
     implements JsonBody {
 
   /**
-   * One difference with the cases that it is in.
+   * A difference and the cases it affects.
    *
-   * @param unnamed the other cases, for whoever is asked to approve what was tried
+   * @param unnamed anonymous counts of the other affected cases, given to users asked to approve
+   *     the policy
    */
   public record Change(
       Difference.Kind kind,
@@ -62,20 +63,19 @@ public record RunningCasesBody(
     }
   }
 
-  /** A case with the last day that it had and has. */
+  /** A case with its old and new due dates. */
   public record Case(String reference, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
-  /** So many cases that do not open for the caller, with the last day that they had and have. */
+  /** A count of cases that the caller cannot access, with their old and new due dates. */
   public record Unnamed(int cases, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
-  /** Why cases cannot go by it now. */
+  /** A reason why cases cannot currently be migrated. */
   public record Staying(String says, Optional<String> remedy, List<String> cases, int unnamed) {}
 
   private static Optional<String> said(String text) {
     return Optional.of(text).filter(its -> !its.isEmpty());
   }
 
-  /** As it is answered. */
   public static RunningCasesBody of(TrialView view) {
     return new RunningCasesBody(
         view.state(),

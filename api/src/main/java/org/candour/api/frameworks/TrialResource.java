@@ -26,8 +26,8 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 
 /**
- * Tries a framework without publishing it, or examples against a published version. Every defect is
- * answered, and every example is played by the engine. Nothing is stored.
+ * REST endpoint that checks a framework without publishing it, or runs examples against a published
+ * version. Returns all validation errors and runs every example in the engine. Nothing is stored.
  */
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
@@ -41,7 +41,7 @@ public class TrialResource {
   @Inject PublishedVersions published;
   @Inject InstantSource clock;
 
-  /** A whole framework with the examples in it. */
+  /** Validates a whole framework and runs its examples. */
   @POST
   @Path("trial")
   @Paced(Pace.TRIAL)
@@ -52,7 +52,7 @@ public class TrialResource {
     return played(new FrameworkReader().read(yaml, Posted.to(here, Civil.dayOf(clock.instant()))));
   }
 
-  /** Examples in a document of their own, against a published version. */
+  /** Runs a separate document of examples against a published version. */
   @POST
   @Path("{version}/trial")
   @Paced(Pace.TRIAL)
@@ -84,10 +84,10 @@ public class TrialResource {
   }
 
   /**
-   * What came of a trial.
+   * The result of a check.
    *
-   * @param sound whether there is no defect and every example holds
-   * @param warnings what should be looked at and stops nothing, found in a document without defects
+   * @param sound whether there are no validation errors and all examples pass
+   * @param warnings non-blocking issues, reported only for a document without errors
    */
   public record Trial(
       boolean sound,
@@ -96,9 +96,8 @@ public class TrialResource {
       List<ExampleBody> examples)
       implements JsonBody {}
 
-  /** One thing wrong with the document, where, and what would mend it. */
+  /** A validation error with its location and suggested fix. */
   public record DefectBody(String path, int line, int column, String says, String mend) {
-    /** The defect as it is answered. */
     public static DefectBody of(Defect defect) {
       return new DefectBody(
           defect.place().path(),
@@ -110,10 +109,10 @@ public class TrialResource {
   }
 
   /**
-   * What came of one example.
+   * The result of one example.
    *
-   * @param rules the rules it speaks for
-   * @param differences what came out otherwise than it expects
+   * @param rules the rules it covers
+   * @param differences how the outcome differed from what was expected
    */
   public record ExampleBody(
       String id,

@@ -1,6 +1,6 @@
 /**
- * Partnerships and their published frameworks. May import tenant-config, the platform core and the
- * other parts of the interface that have no resources.
+ * REST endpoints for partnerships and their published frameworks. May depend on framework
+ * configuration, the platform core and API packages that have no endpoints of their own.
  */
 @NullMarked
 package org.candour.api.frameworks;

@@ -7,8 +7,8 @@ import java.util.Enumeration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request whose token is written as the server's own mechanism reads it: that takes the name of
- * the scheme in one way of writing only.
+ * Normalises the {@code Authorization} header, because the application server's JWT mechanism
+ * matches the {@code Bearer} scheme case-sensitively.
  */
 final class AsBearer extends HttpServletRequestWrapper {
   private static final String HEADER = "Authorization";

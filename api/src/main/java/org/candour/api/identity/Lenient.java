@@ -7,16 +7,17 @@ import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import java.time.Instant;
 
 /**
- * Lets a request through unsigned when its token does not stand; it never signs anybody in itself.
+ * Lets a request continue unauthenticated if its token is invalid. Never authenticates a caller by
+ * itself.
  */
 final class Lenient extends HttpMessageContextWrapper {
   private final Instant now;
   private final Runnable refused;
 
   /**
-   * Around what the server's mechanism would use.
+   * Wraps the context passed to the application server's JWT mechanism.
    *
-   * @param refused what is done besides when the token does not stand
+   * @param refused called when the token is invalid
    */
   Lenient(HttpMessageContext context, Instant now, Runnable refused) {
     super(context);
@@ -25,8 +26,8 @@ final class Lenient extends HttpMessageContextWrapper {
   }
 
   /**
-   * The server's mechanism puts the token among the subject's principals before it asks here; there
-   * it alone would count as somebody signed in.
+   * Removes the principal of an invalid token. The server's mechanism has already added it to the
+   * subject, which alone would count as authenticated.
    */
   @Override
   public AuthenticationStatus notifyContainerAboutLogin(CredentialValidationResult result) {

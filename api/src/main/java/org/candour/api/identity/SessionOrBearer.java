@@ -28,18 +28,19 @@ import org.candour.signin.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks: on the interface by a bearer token, which the server's own mechanism verifies; on pages
- * by the session in their cookie. The interface takes no cookie: a browser sends one on its own, so
- * any page elsewhere could act through it. Pages take no token: what is not a session has no end.
+ * Authenticates REST API requests by bearer token, verified by the application server's mechanism,
+ * and page requests by session cookie. The API ignores cookies, because browsers send them
+ * automatically, which would allow CSRF. Pages ignore tokens, because session expiry would not
+ * apply to them.
  *
- * <p>A token or session that does not hold signs nobody in, and no more: what needs a sign-in then
- * answers that itself, in its own form (a problem, or the way to the sign-in page).
+ * <p>An invalid token or session only leaves the request unauthenticated. A protected endpoint then
+ * responds in its own way, with a problem or a redirect to sign-in.
  */
 @Alternative
 @Priority(2500)
 @ApplicationScoped
 public class SessionOrBearer implements HttpAuthenticationMechanism {
-  /** Here a page asks how its session stands; asking is not using. */
+  /** The path at which pages poll the session. Polling does not extend it. */
   private static final String ONLY_LOOKING = "/session";
 
   private static final String FILES = "/static/";
@@ -51,7 +52,7 @@ public class SessionOrBearer implements HttpAuthenticationMechanism {
   private @Nullable RejectionLog watch;
   private volatile @Nullable HttpAuthenticationMechanism verifying;
 
-  /** For the container's proxy. */
+  /** Required for the CDI proxy. */
   public SessionOrBearer() {}
 
   @Inject
@@ -93,7 +94,10 @@ public class SessionOrBearer implements HttpAuthenticationMechanism {
     java.util.Objects.requireNonNull(watch).turnedAway(Rejection.TOKEN);
   }
 
-  /** The scheme is the same in capitals and without; the server's own mechanism takes one only. */
+  /**
+   * Extracts the token, matching the scheme case-insensitively, which the server's mechanism does
+   * not.
+   */
   private static Optional<String> bearer(HttpServletRequest request) {
     return Optional.ofNullable(request.getHeader("Authorization"))
         .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
@@ -108,7 +112,7 @@ public class SessionOrBearer implements HttpAuthenticationMechanism {
       return SessionCookie.in(request)
           .flatMap(secret -> onlyLooking ? all.look(secret) : all.enter(secret));
     } catch (StoreAway | LostRace away) {
-      // thrown here it would be the server's to answer, which knows nothing of the form
+      // deferred: thrown here, the container would handle it and the posted form would be lost
       request.setAttribute(SessionState.NOT_KNOWN, away);
       return Optional.empty();
     }

@@ -13,11 +13,11 @@ import java.util.UUID;
 import org.candour.tenancy.PersonId;
 
 /**
- * Issues tokens as a partnership's own sign-in would: signed with RS256, for this service, for a
- * working day. It says who and nothing of what they may do.
+ * Issues JWTs as a partnership's identity provider would: signed with RS256, addressed to this
+ * service and valid for a working day. They identify the user and carry no permissions.
  */
 public final class TokenIssuer {
-  /** How long a token holds. */
+  /** The lifetime of a token. */
   public static final Duration HOLDS = Duration.ofHours(12);
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -28,9 +28,9 @@ public final class TokenIssuer {
   private final String audience;
 
   /**
-   * An issuer with this key.
+   * Creates an issuer.
    *
-   * @param pkcs8 an RSA key as PKCS #8 in Base64
+   * @param pkcs8 an RSA private key in Base64-encoded PKCS #8
    */
   public TokenIssuer(String pkcs8, String issuer, String audience) {
     this.key = key(pkcs8);
@@ -38,7 +38,7 @@ public final class TokenIssuer {
     this.audience = audience;
   }
 
-  /** A token for a person, from now. */
+  /** Issues a token for the user, valid from {@code now}. */
   public String issue(PersonId person, Instant now) {
     String claims =
         "{\"iss\":%s,\"aud\":%s,\"sub\":%s,\"upn\":%s,\"jti\":%s,\"iat\":%d,\"exp\":%d}"

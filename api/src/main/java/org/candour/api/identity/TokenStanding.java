@@ -9,26 +9,28 @@ import org.eclipse.microprofile.jwt.JsonWebToken;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a token stands that the server has verified. The server looks at who signed it, for whom
- * and until when, but neither at its beginning ({@code nbf}) nor at whether its subject can be a
- * person here.
+ * Further checks on a JWT that the application server has verified. The server checks signature,
+ * audience and expiry, but not {@code nbf} or whether the subject is a valid person ID.
  */
 final class TokenStanding {
   private static final String FROM = "nbf";
 
-  /** Clocks of a sign-in and of this service may differ so much. */
+  /** The allowed clock skew between the issuer and this service. */
   private static final Duration APART = Duration.ofSeconds(30);
 
   private TokenStanding() {}
 
-  /** Whether this is a token that names a person and has begun. */
+  /**
+   * Returns whether the principal is a JWT with a valid subject and a {@code nbf} time that has
+   * passed.
+   */
   static boolean of(@Nullable Principal caller, Instant now) {
     return caller instanceof JsonWebToken token
         && PersonId.of(token.getSubject()).isPresent()
         && begun(token, now);
   }
 
-  /** A beginning that is no number is none; a token need not say one. */
+  /** The {@code nbf} claim is optional, but a non-numeric one makes the token invalid. */
   private static boolean begun(JsonWebToken token, Instant now) {
     if (!token.getClaimNames().contains(FROM)) {
       return true;

@@ -1,6 +1,6 @@
 /**
- * Who is signed in: the bearer token of programs and the session of pages, and the tokens that a
- * demonstration issues for itself. May import tenant-config and the platform core.
+ * Authentication: bearer tokens for API clients, sessions for pages, and token issuing in demo
+ * mode. May depend on framework configuration and the platform core.
  */
 @NullMarked
 package org.candour.api.identity;

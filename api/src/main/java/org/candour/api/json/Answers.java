@@ -15,9 +15,9 @@ import org.candour.form.Part;
 import org.candour.time.On;
 
 /**
- * Reads answers by the fields of a framework: the field says whether a text is a code, a date or a
- * narrative. Several fields may go by one id, in different reviews; the first that takes the answer
- * is meant.
+ * Parses JSON answers using a framework's field definitions, which determine whether a string is a
+ * code, a date or a narrative. Fields in different reviews can share an ID; the first that accepts
+ * the answer is used.
  */
 public record Answers(Map<String, List<Field>> fields) {
   /** By chronology column, its id in the first release, which clients may still send. */
@@ -29,8 +29,8 @@ public record Answers(Map<String, List<Field>> fields) {
   }
 
   /**
-   * Every answer in this map of the form; faults go to the form. Blank text answers nothing: it is
-   * as if it were left out.
+   * Parses all answers in the named object, collecting validation errors in the form. Blank text
+   * counts as omitted.
    */
   public Map<String, Value> in(Form form, String name) {
     Map<String, Value> read = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public record Answers(Map<String, List<Field>> fields) {
             .anyMatch(kind -> kind == FieldKind.TEXT || kind == FieldKind.NARRATIVE);
   }
 
-  /** One answer to the field of this id. */
+  /** Parses one answer for the field with this ID. */
   public Value one(Form form, String path, String id, JsonNode node) {
     List<Field> candidates = fields.getOrDefault(id, List.of());
     if (candidates.isEmpty()) {
@@ -95,7 +95,7 @@ public record Answers(Map<String, List<Field>> fields) {
     };
   }
 
-  /** A list of entries; one that has another part, or a part of another form, does not fit. */
+  /** Parses a list of entries. Returns empty if any entry has an unknown or invalid part. */
   private static Optional<Value> rows(Field group, JsonNode node) {
     List<Map<String, Value>> rows = new ArrayList<>();
     for (JsonNode entry : node) {

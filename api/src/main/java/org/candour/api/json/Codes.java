@@ -5,26 +5,26 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** How Java's names stand on the wire: lower case with hyphens. */
+/** Converts Java names to their kebab-case wire format. */
 public final class Codes {
   private Codes() {}
 
-  /** {@code NOT_SET} as {@code not-set}. */
+  /** Converts {@code NOT_SET} to {@code not-set}. */
   public static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** {@code ReviewOpened} as {@code review-opened}. */
+  /** Converts {@code ReviewOpened} to {@code review-opened}. */
   public static String of(Class<?> type) {
     return type.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
   }
 
-  /** The code of a constant or a type. */
+  /** Converts an enum constant or a class. */
   public static String of(Object code) {
     return code instanceof Enum<?> constant ? of(constant) : of((Class<?>) code);
   }
 
-  /** Every constant by its code. */
+  /** Returns an enum's constants by code. */
   public static <E extends Enum<E>> Map<String, E> all(Class<E> type) {
     Map<String, E> all = new LinkedHashMap<>();
     Arrays.stream(type.getEnumConstants()).forEach(e -> all.put(of(e), e));

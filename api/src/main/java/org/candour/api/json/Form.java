@@ -20,12 +20,14 @@ import org.candour.time.On;
 import org.candour.time.When;
 
 /**
- * A JSON object as it is filled in, field by field. Faults are collected, so that one answer names
- * all of them; a field that nobody asked for is one. What a reading gives back after a fault is
- * only a stand-in: {@link #done} must be called before anything is done with it.
+ * A JSON request body, read field by field.
+ *
+ * <p>Validation errors are collected so that one response reports them all; a field that is never
+ * read counts as an error. An invalid field yields a placeholder, so call {@link #done} before
+ * using any value.
  */
 public final class Form {
-  /** The longest text that a field without a limit of its own takes, in characters. */
+  /** Default maximum length of a long text field, in characters. */
   public static final int LONGEST = FieldKind.LONGEST_NARRATIVE;
 
   private static final int LONGEST_ID = 200;
@@ -42,60 +44,56 @@ public final class Form {
     this.faults = faults;
   }
 
-  /** A form of these fields. */
   public static Form of(ObjectNode sent) {
     return new Form(sent, "", new LinkedHashMap<>());
   }
 
-  /** An id or another short text that must be there. */
+  /** Reads a required ID or other short string. */
   public String text(String name) {
     return required(name, text(name, LONGEST_ID), "");
   }
 
-  /** Another text that must be there, of at most so many characters. */
+  /** Reads a required string of at most {@code longest} characters. */
   public String longText(String name, int longest) {
     return required(name, text(name, longest), "");
   }
 
-  /** The same of one that may be left out. */
+  /** Reads an optional string of at most {@code longest} characters. */
   public Optional<String> optionalLongText(String name, int longest) {
     return text(name, longest);
   }
 
-  /** An id or another short text that may be left out. */
+  /** Reads an optional ID or other short string. */
   public Optional<String> optionalText(String name) {
     return text(name, LONGEST_ID);
   }
 
-  /** The id of a person that must be there. */
+  /** Reads a required person ID. */
   public PersonId person(String name) {
     Optional<String> id = text(name, PersonId.LONGEST);
     return new PersonId(required(name, id.filter(i -> i.length() <= PersonId.LONGEST), "nobody"));
   }
 
-  /** The id of a person that may be left out. */
   public Optional<PersonId> optionalPerson(String name) {
     return text(name, PersonId.LONGEST)
         .filter(id -> id.length() <= PersonId.LONGEST)
         .flatMap(PersonId::of);
   }
 
-  /** A narrative that must be there. */
+  /** Reads a required narrative. */
   public String narrative(String name) {
     return required(name, text(name, LONGEST), "");
   }
 
-  /** A narrative that may be left out. */
   public Optional<String> optionalNarrative(String name) {
     return text(name, LONGEST);
   }
 
-  /** A day that must be there. */
+  /** Reads a required date. */
   public LocalDate day(String name) {
     return required(name, optionalDay(name), LocalDate.EPOCH);
   }
 
-  /** A day that may be left out. */
   public Optional<LocalDate> optionalDay(String name) {
     Optional<String> said = text(name, LONGEST_ID);
     Optional<LocalDate> day = said.flatMap(JsonTimes::day);
@@ -105,12 +103,12 @@ public final class Form {
     return day;
   }
 
-  /** A day or an instant that must be there. */
+  /** Reads a required date or instant. */
   public When when(String name) {
     return required(name, optionalWhen(name), new On(LocalDate.EPOCH));
   }
 
-  /** A day or an instant that may be left out. */
+  /** Reads an optional date or instant. */
   public Optional<When> optionalWhen(String name) {
     Optional<String> said = text(name, LONGEST_ID);
     Optional<When> when = said.flatMap(JsonTimes::read);
@@ -120,12 +118,12 @@ public final class Form {
     return when;
   }
 
-  /** A whole number from 1 that may be left out. */
+  /** Reads an optional journal sequence number, starting at 1. */
   public Optional<Long> optionalPlace(String name) {
     return read(name).flatMap(node -> place(name, node));
   }
 
-  /** A whole number from 1 that must be there. */
+  /** Reads a required journal sequence number, starting at 1. */
   public long place(String name) {
     return required(name, optionalPlace(name), 0L);
   }
@@ -138,7 +136,7 @@ public final class Form {
     return Optional.empty();
   }
 
-  /** A small whole number from 1 that must be there. */
+  /** Reads a required positive integer. */
   public int number(String name) {
     return required(name, optionalNumber(name), 0);
   }
@@ -155,7 +153,7 @@ public final class Form {
     return number;
   }
 
-  /** Whether this is so; not where it is left out. */
+  /** Reads a boolean, defaulting to false. */
   public boolean yes(String name) {
     Optional<JsonNode> sent = read(name);
     if (sent.isPresent() && !sent.get().isBoolean()) {
@@ -164,12 +162,12 @@ public final class Form {
     return sent.map(JsonNode::booleanValue).orElse(false);
   }
 
-  /** One of these codes. */
+  /** Reads a required code and returns its mapped value. */
   public <T> T oneOf(String name, Map<String, T> known, T standIn) {
     return required(name, optionalOneOf(name, known), standIn);
   }
 
-  /** One of these codes, or nothing. */
+  /** Reads an optional code and returns its mapped value. */
   public <T> Optional<T> optionalOneOf(String name, Map<String, T> known) {
     Optional<String> said = text(name, LONGEST_ID);
     Optional<T> meant = said.map(known::get);
@@ -179,7 +177,7 @@ public final class Form {
     return meant;
   }
 
-  /** Short texts, none twice; at least one, and no more than anybody can mean. */
+  /** Reads a bounded list of distinct short strings. Returns an empty set if it is omitted. */
   public Set<String> texts(String name) {
     Set<String> texts = new LinkedHashSet<>();
     for (JsonNode node : list(name)) {
@@ -196,7 +194,7 @@ public final class Form {
     return texts;
   }
 
-  /** A list of forms, each read in the same way; empty when it is left out. */
+  /** Reads a list of objects with the given function. Returns an empty list if it is omitted. */
   public <T> List<T> forms(String name, Function<Form, T> reading) {
     List<T> read = new ArrayList<>();
     for (JsonNode node : list(name)) {
@@ -211,7 +209,7 @@ public final class Form {
     return read;
   }
 
-  /** A map from ids to answers; empty when it is left out. */
+  /** Reads an object of raw answers by ID. Returns an empty map if it is omitted. */
   public Map<String, JsonNode> map(String name) {
     Optional<JsonNode> there = read(name);
     if (there.isPresent() && !there.get().isObject()) {
@@ -223,14 +221,14 @@ public final class Form {
     return map;
   }
 
-  /** One answer of any kind that must be there. */
+  /** Reads a required value of any JSON type. */
   public JsonNode answer(String name) {
     return required(name, read(name), sent);
   }
 
   /**
-   * A fault of one field, found by whoever reads the form. Only the first of a field is kept. After
-   * {@link BadInput#MOST} of them reading ends at once: whoever sent so many needs no more.
+   * Records a validation error, keeping only the first for each field. Throws as soon as {@link
+   * BadInput#MOST} errors have been recorded.
    */
   public void fault(String name, String says, String remedy) {
     String field = path + name;
@@ -244,12 +242,15 @@ public final class Form {
     return new BadInput(List.copyOf(faults.values()));
   }
 
-  /** The rest cannot be judged, since it is not known what form this is: one fault is enough. */
+  /**
+   * Suppresses errors for unread fields. Used when the request type is unknown, so the other fields
+   * cannot be validated.
+   */
   public void anythingGoes() {
     sent.fieldNames().forEachRemaining(asked::add);
   }
 
-  /** Everything has been asked for. */
+  /** Finishes reading, and throws if any field was invalid or unknown. */
   public void done() {
     unknown();
     if (!faults.isEmpty()) {

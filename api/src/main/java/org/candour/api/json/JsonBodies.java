@@ -14,12 +14,15 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.time.LocalDate;
 
-/** Bodies in JSON: read as forms, written from records. The server's own binding is not used. */
+/**
+ * Reads JSON request bodies as {@link Form} and writes response records, in place of the
+ * application server's JSON binding.
+ */
 @Provider
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces({MediaType.APPLICATION_JSON, "application/problem+json"})
 public class JsonBodies implements MessageBodyReader<Form>, MessageBodyWriter<JsonBody> {
-  /** A test declares codes of its own. */
+  /** Not final, so that tests can substitute their own fallbacks. */
   LaterCodes later = LaterCodes.TODAY;
 
   @Override

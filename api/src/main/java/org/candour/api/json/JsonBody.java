@@ -1,7 +1,7 @@
 package org.candour.api.json;
 
 /**
- * A whole answer. The server brings a binding of its own for every type there is; a writer for this
- * one is nearer, so it is the one that writes.
+ * Marks a top-level JSON response. JAX-RS picks the writer with the most specific type, so this
+ * makes it prefer ours to the server's catch-all binding.
  */
 public interface JsonBody {}

@@ -11,25 +11,28 @@ import org.candour.time.Civil;
 import org.candour.time.On;
 import org.candour.time.When;
 
-/** Days and instants on the wire: ISO 8601, an instant always with its offset from UTC. */
+/** Parses and formats dates and instants in ISO 8601. An instant must have a UTC offset. */
 public final class JsonTimes {
-  /** What to send, for a person. */
+  /** The format hint shown in error messages. */
   public static final String ASKED =
       "Send a day such as 2026-01-14, or a time with its offset such as 2026-01-14T09:15:00Z.";
 
-  /** Which years a date may lie in. */
+  /** The allowed range of years, as text. */
   static final String YEARS = When.FIRST_YEAR + " to " + When.LAST_GIVEN;
 
   private JsonTimes() {}
 
   /**
-   * The day or instant, to the microsecond; empty when it is none, or nobody may give that year.
+   * Parses a date or an instant, truncated to microseconds. Returns empty if it is invalid or the
+   * year is out of range.
    */
   public static Optional<When> read(String text) {
     return day(text).<When>map(On::new).or(() -> instant(text).map(At::new));
   }
 
-  /** A day such as 2026-01-14; empty when there is no such day, or nobody may give that year. */
+  /**
+   * Parses a date such as 2026-01-14. Returns empty if it is invalid or the year is out of range.
+   */
   public static Optional<LocalDate> day(String text) {
     return anyDay(text).filter(day -> When.mayBeGiven(day.getYear()));
   }
@@ -42,7 +45,9 @@ public final class JsonTimes {
     }
   }
 
-  /** An instant with its offset; one without would be another hour in summer. */
+  /**
+   * Parses an instant. The offset is required, because a local time would be an hour out in summer.
+   */
   public static Optional<Instant> instant(String text) {
     return anyInstant(text).filter(i -> When.mayBeGiven(Civil.dayOf(i).getYear()));
   }
@@ -50,7 +55,7 @@ public final class JsonTimes {
   private static Optional<Instant> anyInstant(String text) {
     try {
       Instant instant = OffsetDateTime.parse(text).toInstant().truncatedTo(ChronoUnit.MICROS);
-      // the first and last hours there are lie on no day of London's calendar
+      // throws for extreme instants that have no date in London time
       Civil.dayOf(instant);
       return Optional.of(instant);
     } catch (DateTimeException | ArithmeticException e) {
@@ -58,14 +63,14 @@ public final class JsonTimes {
     }
   }
 
-  /** What is wrong with a text that is no date or time as it is asked. */
+  /** Explains why the text was rejected as a date or time. */
   static String wrongWith(String text, String what) {
     return anyDay(text).isPresent() || anyInstant(text).isPresent()
         ? "must lie in the years " + YEARS + "."
         : "is not a " + what + " that exists.";
   }
 
-  /** As it stands on the wire. */
+  /** Formats a date or instant in ISO 8601. */
   public static String write(When when) {
     return when instanceof At at ? at.instant().toString() : when.day().toString();
   }

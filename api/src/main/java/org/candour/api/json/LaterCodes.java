@@ -9,15 +9,14 @@ import org.candour.form.FieldKind;
 import org.candour.journal.Happening;
 
 /**
- * Codes that came after the first description of the interface, each by its constant or type. A
- * program stops at a code that it does not know, so it is answered the nearest that its description
- * has.
+ * Fallbacks for codes added after the first API version, keyed by enum constant or class. A client
+ * may fail on an unknown code, so it receives the nearest code that exists in its version.
  */
 public record LaterCodes(Map<Object, Later> all) {
-  /** The request header with the date of the description that a program was written against. */
+  /** The request header with the date of the API version that a client was written against. */
   public static final String HEADER = "Candour-Description";
 
-  /** The first description. Whoever names no date was written against it. */
+  /** The first API version, assumed when a client names none. */
   public static final LocalDate FIRST = LocalDate.of(2026, 12, 18);
 
   private static final LocalDate DECEMBER = LocalDate.of(2026, 12, 23);
@@ -27,10 +26,10 @@ public record LaterCodes(Map<Object, Later> all) {
   /** The newest description. */
   public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
 
-  /** The first description with dates of which only the year, or the month and year, is known. */
+  /** The first API version with partial dates (a year, or a month and year). */
   static final LocalDate PARTLY_KNOWN = DECEMBER;
 
-  /** All there are today. */
+  /** All current fallbacks. */
   public static final LaterCodes TODAY =
       new LaterCodes(
           Map.ofEntries(
@@ -93,7 +92,7 @@ public record LaterCodes(Map<Object, Later> all) {
               Map.entry(Happening.DaysOpened.class, later(Happening.Corrected.class)),
               Map.entry(Happening.DaysAnswered.class, later(Happening.ChallengeAnswered.class))));
 
-  /** Since when there is a code, and what is answered to programs written before that. */
+  /** The version that introduced a code, and the code sent to older clients instead. */
   public record Later(LocalDate since, Object before) {}
 
   private static Later later(Object before) {
@@ -104,7 +103,7 @@ public record LaterCodes(Map<Object, Later> all) {
     all = Map.copyOf(all);
   }
 
-  /** The date of every description, oldest first. */
+  /** Returns the dates of all API versions, oldest first. */
   public SortedSet<LocalDate> dates() {
     SortedSet<LocalDate> dates = new TreeSet<>();
     dates.add(FIRST);
@@ -113,7 +112,7 @@ public record LaterCodes(Map<Object, Later> all) {
     return dates;
   }
 
-  /** This code, or the nearest that the description of this date has. */
+  /** Returns the code, or its nearest fallback in the given API version. */
   Object in(LocalDate description, Object code) {
     Later later = all.get(code);
     return later == null || !later.since().isAfter(description)

@@ -3,8 +3,8 @@ package org.candour.api.json;
 import com.fasterxml.jackson.core.JsonLocation;
 
 /**
- * The body is not JSON as this interface takes it. It says where, in our words and never the
- * parser's.
+ * Thrown when a request body is not acceptable JSON. The message gives the position and never
+ * includes the parser's own wording.
  */
 public final class NotJson extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -17,7 +17,7 @@ public final class NotJson extends RuntimeException {
     super(says);
   }
 
-  /** What is wrong and where. */
+  /** Returns the error and its position. */
   public String says() {
     return String.valueOf(getMessage());
   }

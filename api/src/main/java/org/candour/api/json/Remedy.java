@@ -4,14 +4,14 @@ import java.util.Collection;
 import java.util.List;
 import org.candour.rule.Nearest;
 
-/** What to send in the place of a name that is not known. */
+/** Suggests what to send instead of an unknown name. */
 final class Remedy {
-  /** A longer list is read by nobody. */
+  /** The maximum number of known names listed, to keep the message readable. */
   private static final int MOST_NAMED = 12;
 
   private Remedy() {}
 
-  /** “Did you mean ...?”, or what is known. */
+  /** Returns “Did you mean ...?” for a near match, otherwise a list of known names. */
   static String of(String given, Collection<String> known) {
     return Nearest.question(given, known).orElseGet(() -> named(Nearest.first(given, known)));
   }

@@ -16,9 +16,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Reads one JSON object and nothing else. Refused: a name given twice (which of the two was
- * meant?), nesting deeper than {@value #DEEPEST}, anything after the object, and text that cannot
- * be kept.
+ * Parses exactly one JSON object. Rejects duplicate keys, nesting deeper than {@value #DEEPEST},
+ * trailing content and strings that cannot be stored.
  */
 final class StrictTree {
   private static final int DEEPEST = 12;
@@ -111,8 +110,8 @@ final class StrictTree {
   }
 
   /**
-   * Half a surrogate pair or a zero byte cannot be stored as it is, and must not be stored as
-   * another.
+   * Rejects unpaired surrogates and NUL, which cannot be stored unchanged and must not be silently
+   * replaced.
    */
   private String kept(String text) {
     boolean halves = text.codePoints().anyMatch(c -> c == 0 || (c >= 0xD800 && c <= 0xDFFF));

@@ -25,10 +25,10 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * How answers are written: dates in ISO 8601, codes with hyphens, and nothing for what is absent.
+ * Jackson configuration for responses: ISO 8601 dates, kebab-case codes and absent values omitted.
  */
 public final class Wire {
-  /** Writes every answer of this interface. */
+  /** The mapper for all API responses. */
   public static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .addModule(new Jdk8Module())
@@ -43,7 +43,7 @@ public final class Wire {
 
   private Wire() {}
 
-  /** Writes answers with the codes that the description of this date has. */
+  /** Returns a writer that uses only the codes of the given API version. */
   static ObjectWriter by(LaterCodes codes, LocalDate description) {
     return MAPPER.writer().withAttribute(Reader.class, new Reader(codes, description));
   }
@@ -61,7 +61,7 @@ public final class Wire {
         .addSerializer(Class.class, new Code());
   }
 
-  /** What somebody holds: its kind, and the post, or the body and seat. */
+  /** Converts a role to its JSON form: the kind, with the post or the body and seat. */
   public static Map<String, Object> holding(Holding holding) {
     Map<String, Object> sent = new LinkedHashMap<>();
     sent.put("kind", HoldingRows.kind(holding));
@@ -71,7 +71,7 @@ public final class Wire {
     return sent;
   }
 
-  /** A value as it is sent and answered: what is not known or erased says so. */
+  /** Converts a value to its JSON form. Unknown and erased values have explicit markers. */
   private static Object value(Value open) {
     if (open instanceof Value.YesNo said) {
       return said.yes();
@@ -98,8 +98,8 @@ public final class Wire {
   }
 
   /**
-   * A value. A date that is known in part is not known to readers whose description has whole dates
-   * only.
+   * Serialises a value. A partial date becomes "not known" for clients whose API version has only
+   * full dates.
    */
   private static final class Said extends JsonSerializer<Value> {
     @Override
@@ -124,7 +124,10 @@ public final class Wire {
     }
   }
 
-  /** A constant or a type as its code, or as the nearest that the reader knows. */
+  /**
+   * Serialises an enum constant or class as its code, or as the fallback for the client's API
+   * version.
+   */
   private static final class Code extends JsonSerializer<Object> {
     @Override
     public void serialize(Object code, JsonGenerator to, SerializerProvider by) throws IOException {

@@ -1,6 +1,7 @@
 /**
- * JSON in and out: strict reading with line and column, forms that collect every fault, and how
- * values of the field look on the wire. May import the platform core and Jackson.
+ * JSON input and output: strict parsing with line and column numbers, request readers that collect
+ * all validation errors, and the wire format of domain values. May depend on the platform core and
+ * Jackson.
  */
 @NullMarked
 package org.candour.api.json;

@@ -15,14 +15,16 @@ import org.candour.casework.letters.LetterKind;
 import org.candour.edge.Heavy;
 import org.candour.edge.LetterAnswer;
 
-/** A letter about a review as a Word document, to be finished. */
+/** REST endpoint that generates a draft letter about a review as a Word document. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")
 @RequestScoped
 public class LetterResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Not found where the policy tells the national Panel nothing of such a review. */
+  /**
+   * Responds 404 if the policy has no notification to the national Panel for this kind of review.
+   */
   @GET
   @Heavy
   public Response letter(

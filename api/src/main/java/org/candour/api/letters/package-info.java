@@ -1,4 +1,4 @@
-/** Letters filled in from a case. */
+/** REST endpoints for letters generated from case data. */
 @NullMarked
 package org.candour.api.letters;
 

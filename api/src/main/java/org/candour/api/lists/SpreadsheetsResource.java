@@ -28,7 +28,7 @@ import org.candour.edge.Paced;
 import org.candour.scrutiny.Scrutiny;
 import org.jspecify.annotations.Nullable;
 
-/** Lists as spreadsheets, whole: nobody has to ask page by page. */
+/** REST endpoint that exports whole lists as spreadsheets, without paging. */
 @Path("partnerships/{partnership}/spreadsheets")
 @RequestScoped
 public class SpreadsheetsResource {
@@ -40,7 +40,7 @@ public class SpreadsheetsResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** The cases, the newest first; {@code text} narrows by the beginning of the reference. */
+  /** Exports cases, newest first; {@code text} filters by reference prefix. */
   @GET
   @Path("cases")
   @Paced(Pace.EXPORT)
@@ -48,7 +48,7 @@ public class SpreadsheetsResource {
     return ListAnswer.of(casework.lists().casesFile(who(), text, List.of()));
   }
 
-  /** What is due, soonest first. */
+  /** Exports deadlines, soonest first. */
   @GET
   @Path("deadlines")
   @Paced(Pace.EXPORT)
@@ -60,7 +60,7 @@ public class SpreadsheetsResource {
     return ListAnswer.of(casework.lists().dueFile(who(), wanted));
   }
 
-  /** What is to change after reviews. */
+  /** Exports the actions arising from reviews. */
   @GET
   @Path("actions")
   @Paced(Pace.EXPORT)
@@ -75,7 +75,8 @@ public class SpreadsheetsResource {
   }
 
   /**
-   * The reviews of a period with what they come to, for who scrutinises or runs the partnership.
+   * Exports a period's reviews and their statistics, for users who scrutinise or administer the
+   * partnership.
    */
   @GET
   @Path("figures")

@@ -1,4 +1,4 @@
-/** Lists as spreadsheets. */
+/** REST endpoints that export lists as spreadsheets. */
 @NullMarked
 package org.candour.api.lists;
 

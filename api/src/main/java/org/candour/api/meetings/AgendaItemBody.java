@@ -6,10 +6,10 @@ import org.candour.api.problem.RuleBody;
 import org.candour.body.AgendaItem;
 
 /**
- * Something that the framework puts on the agenda of a body.
+ * A standing item that the framework puts on a body's agenda.
  *
- * @param months the months in whose meetings it stands; none: in every meeting
- * @param because why it is exempt
+ * @param months the months in which it appears; empty means every meeting
+ * @param because the reason it is exempt
  */
 public record AgendaItemBody(
     String item,
@@ -19,7 +19,6 @@ public record AgendaItemBody(
     AgendaItem.Publicity publicity,
     Optional<String> because) {
 
-  /** The items in order. */
   static List<AgendaItemBody> all(List<AgendaItem> items) {
     return items.stream().map(AgendaItemBody::of).toList();
   }

@@ -6,7 +6,7 @@ import org.candour.body.AttendanceClass;
 import org.candour.body.Attendee;
 import org.candour.body.Mode;
 
-/** Somebody at a meeting, in one seat or none. */
+/** A meeting attendee, with their seat if they have one. */
 public record AttendeeBody(
     String person,
     String name,
@@ -14,7 +14,6 @@ public record AttendeeBody(
     Optional<String> seat,
     AttendanceClass as,
     Mode mode) {
-  /** The attendee as they are answered. */
   public static AttendeeBody of(Attendee one) {
     return new AttendeeBody(
         one.person().value(), one.shownAs(), one.agency(), one.seat(), one.as(), one.mode());

@@ -7,14 +7,14 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.meetings.BodyView;
 
 /**
- * What comes round in a body outside any one review.
+ * A body's recurring meetings and duties outside any review.
  *
- * @param body its id; empty for the duties that stand with no body
- * @param day the day it is answered for
- * @param tag the same as the ETag
- * @param programme which of its meetings were held, are set, or are missing
- * @param agenda what stands on its agendas, in whichever months
- * @param names the names of the people whom it names, by person id
+ * @param body the body ID; empty for duties that belong to no body
+ * @param day the date the response describes
+ * @param tag the ETag
+ * @param programme its meetings: held, scheduled or missing
+ * @param agenda its standing agenda items for all months
+ * @param names the names of the people mentioned, by person ID
  */
 public record BodyBody(
     String body,
@@ -27,7 +27,6 @@ public record BodyBody(
     Map<String, String> names)
     implements JsonBody {
 
-  /** The body as it is answered. */
   public static BodyBody of(BodyView view) {
     return new BodyBody(
         view.body(),

@@ -24,7 +24,7 @@ import org.candour.casework.command.Terms;
 import org.candour.casework.command.Who;
 import org.candour.casework.meetings.BodyView;
 
-/** The duties outside any one review: how they stand, and that they were done. */
+/** REST endpoint for viewing duties outside any review and recording their completion. */
 @Path("partnerships/{partnership}/duties")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -34,7 +34,7 @@ public class DutiesResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Every duty outside any one review. */
+  /** Lists all such duties. */
   @GET
   public Duties list(@PathParam("partnership") String partnership) {
     Who who = callers.caller(partnership).who();
@@ -44,7 +44,7 @@ public class DutiesResource {
             .toList());
   }
 
-  /** Record an entry about a duty: {@code do} says which. */
+  /** Executes the duty command selected by {@code do}. */
   @POST
   @Path("{duty}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -66,6 +66,6 @@ public class DutiesResource {
             : casework.duties().done(who, (Command.DoDuty) command, terms));
   }
 
-  /** The duties, by the body with which they stand. */
+  /** The duties, ordered by the body they belong to. */
   public record Duties(List<StandingDutyBody> duties) implements JsonBody {}
 }

@@ -14,15 +14,15 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * A meeting of a body: who is there and, item by item, whether it is quorate.
+ * A meeting of a body, with its attendance and the quorum for each item.
  *
- * @param tag the same as the ETag
- * @param chair the person in the chair, if anybody is
- * @param agenda what the framework puts on its agenda, beside the cases
+ * @param tag the ETag
+ * @param chair the person chairing, if any
+ * @param agenda the standing items from the framework, in addition to cases
  * @param seats the seats of the body
- * @param maySit who may be marked present, and in which seats
- * @param joiningLink where people join it online
- * @param expected who is expected, and what each has said
+ * @param maySit the people who may be marked present, and in which seats
+ * @param joiningLink the URL for joining online
+ * @param expected the expected attendees and their replies
  */
 public record MeetingBody(
     String body,
@@ -45,11 +45,11 @@ public record MeetingBody(
     implements JsonBody {
 
   /**
-   * Somebody who is expected.
+   * An expected attendee.
    *
-   * @param comes what they said; absent: nothing yet
-   * @param deputy who comes in their place
-   * @param deputies who may
+   * @param comes whether they will attend; absent if they have not replied
+   * @param deputy the deputy attending instead
+   * @param deputies the eligible deputies
    */
   public record ExpectedBody(
       String person,
@@ -69,18 +69,18 @@ public record MeetingBody(
       boolean counts,
       boolean votes) {}
 
-  /** Somebody with an appointment. */
+  /** A person whose appointment lets them attend. */
   public record CandidateBody(
       String person, String name, String agency, List<String> seats, String capacity) {}
 
   /**
-   * One item of the agenda.
+   * An agenda item.
    *
-   * @param chair who chairs it, in words
-   * @param mayChair who of those taking part may
-   * @param underChair what stands against deciding it under the person in the chair
-   * @param concluded how it ended, if it has
-   * @param invited who is invited to it, and sees it by that and no other
+   * @param chair who chairs it, as text
+   * @param mayChair the participants eligible to chair it
+   * @param underChair why it cannot be decided under the current chair
+   * @param concluded its outcome, if concluded
+   * @param invited the people invited to this item, whose invitation gives access to it alone
    */
   public record ItemBody(
       String item,
@@ -98,7 +98,6 @@ public record MeetingBody(
       Optional<String> concluded,
       List<String> invited) {}
 
-  /** The meeting as it is answered. */
   public static MeetingBody of(MeetingView view) {
     MeetingStanding now = view.standing();
     return new MeetingBody(

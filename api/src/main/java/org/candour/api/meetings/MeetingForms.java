@@ -16,9 +16,8 @@ import org.candour.framework.Framework;
 import org.candour.quorum.vote.Ballot;
 import org.candour.quorum.vote.Vote;
 
-/** The forms of what may be asked of a meeting: one for each command, told apart by {@code do}. */
+/** Parses requests for meeting and duty commands. The {@code do} field selects the command. */
 public final class MeetingForms {
-  /** How a meeting is held, by code. */
   private static final Map<String, Mode> MODES = Codes.all(Mode.class);
 
   private static final Map<String, AttendanceClass> CLASSES = Codes.all(AttendanceClass.class);
@@ -52,23 +51,27 @@ public final class MeetingForms {
 
   private MeetingForms() {}
 
-  /** The names that {@code do} may have. */
+  /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
     return FORMS.keySet();
   }
 
-  /** The meeting of this body that is called, in this form; faults go to the form. */
+  /**
+   * Parses a command to call a meeting of the body. Validation errors are collected in the form.
+   */
   public static Command.CallMeeting call(Form form, String body) {
     return new Command.CallMeeting(
         body, form.when("startsAt"), form.oneOf("mode", MODES, Mode.IN_ROOM));
   }
 
-  /** What is said of this duty outside any one review; faults go to the form. */
+  /**
+   * Parses a command about a duty outside any review. Validation errors are collected in the form.
+   */
   public static Command duty(Form form, String duty) {
     return form.oneOf("do", DUTIES, MeetingForms::nothing).apply(form, duty);
   }
 
-  /** The command in this form; faults go to the form. */
+  /** Parses a meeting command. Validation errors are collected in the form. */
   public static Command.OnMeeting read(Form form, Framework framework) {
     return form.oneOf("do", FORMS, MeetingForms::nothing).apply(form, framework);
   }

@@ -31,7 +31,7 @@ import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
 import org.candour.edge.AtMost;
 
-/** The meetings of a partnership's bodies. */
+/** REST endpoint for a partnership's bodies and their meetings. */
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -41,13 +41,13 @@ public class MeetingsResource {
 
   private static final Settled<BodyView> BODY = new Settled<>(BodyBody::of, BodyView::tag);
 
-  /** A decision may carry several narratives. */
+  /** Body size limit in bytes. A decision may contain several narratives. */
   private static final int NARRATIVES = 256 * 1024;
 
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** The meetings of every body. */
+  /** Lists the meetings of all bodies. */
   @GET
   @Path("meetings")
   public Meetings list(@PathParam("partnership") String partnership) {
@@ -55,7 +55,7 @@ public class MeetingsResource {
     return new Meetings(casework.lists().meetings(who).stream().map(MeetingRowBody::of).toList());
   }
 
-  /** The bodies of the framework in force. */
+  /** Lists the bodies in the framework in force. */
   @GET
   @Path("bodies")
   public Bodies bodies(@PathParam("partnership") String partnership) {
@@ -65,7 +65,7 @@ public class MeetingsResource {
             .toList());
   }
 
-  /** A body: its programme of meetings, the duties that stand with it, and its agenda. */
+  /** Returns a body's programme of meetings, duties and standing agenda. */
   @GET
   @Path("bodies/{body}")
   public Response body(
@@ -77,7 +77,7 @@ public class MeetingsResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** How often the members of a body were at its meetings. */
+  /** Returns the attendance record of a body's members. */
   @GET
   @Path("bodies/{body}/attendance")
   public Attendance attendance(
@@ -89,7 +89,7 @@ public class MeetingsResource {
     return new Attendance(casework.meetings().attendance(caller.who(), body));
   }
 
-  /** Call a meeting. */
+  /** Calls a meeting. */
   @POST
   @Path("bodies/{body}/meetings")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -109,7 +109,7 @@ public class MeetingsResource {
         view -> view.standing().meeting());
   }
 
-  /** A meeting: items, attendance, and the quorum of each item in words. */
+  /** Returns a meeting with its items, its attendance and each item's quorum. */
   @GET
   @Path("bodies/{body}/meetings/{meeting}")
   public Response one(
@@ -123,7 +123,7 @@ public class MeetingsResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Record an entry: {@code do} says which. */
+  /** Executes the meeting command selected by {@code do}. */
   @POST
   @Path("bodies/{body}/meetings/{meeting}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -143,15 +143,12 @@ public class MeetingsResource {
         casework.meetings().on(who, body, meeting, command, TermsOf.resting(command, terms)));
   }
 
-  /** How often members came, in the last twelve months. */
+  /** Members' attendance over the last twelve months. */
   public record Attendance(List<AttendedRow> members) implements JsonBody {}
 
-  /** A list of bodies. */
   public record Bodies(List<BodyRow> bodies) implements JsonBody {}
 
-  /** One body of a list. */
   public record BodyRow(String body, String name) {}
 
-  /** A list of meetings. */
   public record Meetings(List<MeetingRowBody> meetings) implements JsonBody {}
 }

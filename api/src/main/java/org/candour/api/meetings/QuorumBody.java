@@ -3,18 +3,17 @@ package org.candour.api.meetings;
 import java.util.List;
 import org.candour.quorum.QuorumVerdict;
 
-/** Whether a meeting is quorate for an item, in words and as data. */
+/** Whether a meeting is quorate for an item, as text and as structured data. */
 public record QuorumBody(
     QuorumVerdict.State state, String says, List<NeedBody> needs, List<NotCountedBody> notCounted) {
 
-  /** One thing the quorum asks for. */
+  /** One requirement of the quorum. */
   public record NeedBody(
       String label, int needed, int here, boolean met, List<String> metBy, String says) {}
 
-  /** Somebody present who does not count, and why. */
+  /** An attendee who does not count towards the quorum, with the reason. */
   public record NotCountedBody(AttendeeBody attendee, String says) {}
 
-  /** The verdict as it is answered. */
   public static QuorumBody of(QuorumVerdict verdict) {
     return new QuorumBody(
         verdict.state(),

@@ -8,15 +8,14 @@ import org.candour.body.frequency.Expected;
 import org.candour.engine.meetings.Recurring;
 
 /**
- * One time that something is asked for outside any one review, and how it stands.
+ * One occurrence of a recurring obligation outside any review, with its status.
  *
- * @param by the last day on which it is in time
- * @param says the whole in words
+ * @param by the due date, inclusive
+ * @param says a summary as text
  */
 public record RecurringBody(
     RuleBody rule, DueBody.Owes owes, Expected.State state, LocalDate by, String says) {
 
-  /** Every time, in the order given. */
   static List<RecurringBody> all(List<Recurring> all) {
     return all.stream().map(RecurringBody::of).toList();
   }

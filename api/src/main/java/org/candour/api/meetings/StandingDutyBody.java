@@ -13,12 +13,12 @@ import org.candour.pathway.StandingDuty;
 import org.candour.time.When;
 
 /**
- * A duty outside any one review, and how it stands.
+ * A standing duty outside any review, with its status.
  *
- * @param body the body that it stands with; absent where it stands with none
- * @param often how often it is asked for, in words
- * @param tells to whom what comes of it goes
- * @param mayRecord whether whoever asks may record that it was done
+ * @param body the body it belongs to, if any
+ * @param often its frequency, as text
+ * @param tells who receives the result
+ * @param mayRecord whether the caller may record its completion
  */
 public record StandingDutyBody(
     String duty,
@@ -33,10 +33,10 @@ public record StandingDutyBody(
     boolean mayRecord) {
 
   /**
-   * A time it was done.
+   * A recorded completion.
    *
-   * @param place its entry
-   * @param note what came of it
+   * @param place the sequence number of its journal entry
+   * @param note the result
    */
   public record DoneBody(long place, When happened, String by, Optional<String> note) {
     static DoneBody of(Entry entry) {
@@ -50,7 +50,7 @@ public record StandingDutyBody(
     }
   }
 
-  /** The duties that stand with a body, in the order of the framework. */
+  /** Returns a body's duties in framework order. */
   public static List<StandingDutyBody> all(BodyView view) {
     return view.duties().stream().map(duty -> of(duty, view)).toList();
   }

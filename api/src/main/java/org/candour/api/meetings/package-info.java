@@ -1,6 +1,6 @@
 /**
- * Meetings of bodies. May import the platform core and the other parts of the interface that have
- * no resources.
+ * REST endpoints for bodies and their meetings. May depend on the platform core and on API packages
+ * that have no endpoints of their own.
  */
 @NullMarked
 package org.candour.api.meetings;

@@ -11,13 +11,13 @@ import org.candour.casework.minutes.MinutesView;
 import org.candour.time.When;
 
 /**
- * Minutes, as far as the caller may read them.
+ * Minutes as visible to the caller.
  *
- * @param version 0 while there are none for the caller
- * @param confirmed how many versions were confirmed
- * @param sent to whom they went, and what came of it
- * @param back why they came back
- * @param leftOut how many items are left out
+ * @param version 0 if no version is available to the caller
+ * @param confirmed the number of confirmed versions
+ * @param sent who they were sent to for confirmation, and the result
+ * @param back why they were returned for changes
+ * @param leftOut the number of items hidden from the caller
  */
 public record MinutesBody(
     String body,
@@ -36,20 +36,21 @@ public record MinutesBody(
     List<ConfirmerBody> chairs)
     implements JsonBody {
 
-  /** Minutes as they were sent. */
+  /** A submission of the minutes for confirmation. */
   public record SendingBody(
       long place, Instant at, String chair, Optional<Instant> confirmed, Optional<String> hash) {}
 
-  /** Somebody to whom they may be sent. */
+  /** A person who may be asked to confirm the minutes. */
   public record ConfirmerBody(String person, String name) {}
 
   /**
-   * A part.
+   * A section of the minutes.
    *
-   * @param says what the record says
-   * @param now what it says today, where that is something else
-   * @param text what was written besides
-   * @param mark of that text: whoever writes over it sends it as {@code seen}
+   * @param says the content taken from the journal
+   * @param now the journal's current content, if it differs
+   * @param text additional written text
+   * @param mark the version of that text, sent as {@code seen} when overwriting it (optimistic
+   *     locking)
    */
   public record MinutesPartBody(
       String part,
@@ -59,10 +60,9 @@ public record MinutesBody(
       String text,
       String mark) {}
 
-  /** Those that wait for the caller. */
+  /** The minutes awaiting action by the caller. */
   public record WaitingMinutes(List<WaitingRow> minutes) implements JsonBody {}
 
-  /** Minutes that wait. */
   public record WaitingRow(
       String body, String bodyName, String meeting, When startsAt, boolean back) {}
 

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.candour.api.json.Form;
 import org.candour.casework.command.Command;
 
-/** The forms of what is done with minutes, told apart by {@code do}. */
+/** Parses requests for minutes commands. The {@code do} field selects the command. */
 public final class MinutesForms {
   private static final Map<String, Function<Form, Command.OnMinutes>> FORMS =
       new TreeMap<>(
@@ -27,12 +27,12 @@ public final class MinutesForms {
 
   private MinutesForms() {}
 
-  /** The names that {@code do} may have. */
+  /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
     return FORMS.keySet();
   }
 
-  /** The command in this form; faults go to the form. */
+  /** Parses the command. Validation errors are collected in the form. */
   static Command.OnMinutes read(Form form) {
     return form.oneOf("do", FORMS, MinutesForms::nothing).apply(form);
   }

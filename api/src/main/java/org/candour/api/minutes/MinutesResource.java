@@ -29,7 +29,7 @@ import org.candour.edge.AtMost;
 import org.candour.edge.Heavy;
 import org.candour.edge.PaperAnswer;
 
-/** The minutes of meetings. */
+/** REST endpoint for meeting minutes. */
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -39,7 +39,7 @@ public class MinutesResource {
   private static final Settled<MinutesView> SETTLED =
       new Settled<>(MinutesBody::of, MinutesView::tag);
 
-  /** What is written in one part is a narrative. */
+  /** Body size limit in bytes, enough for one section's narrative. */
   private static final int NARRATIVE = 128 * 1024;
 
   @Inject ApiCallers callers;
@@ -49,21 +49,21 @@ public class MinutesResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** Those that wait for the caller. */
+  /** Lists the minutes awaiting action by the caller. */
   @GET
   @Path("minutes")
   public WaitingMinutes waiting() {
     return MinutesBody.of(casework.minutes().waiting(callers.caller(partnership).who()));
   }
 
-  /** The newest that are for the caller. */
+  /** Returns the latest version available to the caller. */
   @GET
   @Path(MEETING)
   public Response newest(@PathParam("body") String body, @PathParam("meeting") String meeting) {
     return SETTLED.ok(view(body, meeting, Optional.empty())).build();
   }
 
-  /** Write in them, send them or answer them: {@code do} says which. */
+  /** Edits, sends, confirms or returns the minutes, as selected by {@code do}. */
   @POST
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -81,7 +81,7 @@ public class MinutesResource {
     return SETTLED.answer(casework.minutes().on(who, body, meeting, command, terms));
   }
 
-  /** One version. */
+  /** Returns the given version. */
   @GET
   @Path(MEETING + "/versions/{version}")
   public Response version(
@@ -91,7 +91,7 @@ public class MinutesResource {
     return SETTLED.ok(view(body, meeting, Optional.of(version))).build();
   }
 
-  /** The same as a tagged PDF. */
+  /** Returns a version as a tagged PDF. */
   @GET
   @Path(MEETING + "/versions/{version}/pdf")
   @Produces(MediaType.WILDCARD)
@@ -103,7 +103,7 @@ public class MinutesResource {
     return papers.pdf(MinutesPaper.of(view(body, meeting, Optional.of(version))));
   }
 
-  /** The same as a Word document. */
+  /** Returns a version as a Word document. */
   @GET
   @Path(MEETING + "/versions/{version}/word")
   @Produces(MediaType.WILDCARD)

@@ -1,4 +1,7 @@
-/** Minutes of meetings. May import the platform core and the parts without resources. */
+/**
+ * REST endpoints for meeting minutes. May depend on the platform core and on API packages that have
+ * no endpoints of their own.
+ */
 @NullMarked
 package org.candour.api.minutes;
 

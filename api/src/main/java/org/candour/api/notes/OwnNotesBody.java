@@ -7,13 +7,13 @@ import java.util.Optional;
 import org.candour.api.json.JsonBody;
 import org.candour.casework.notes.OwnNote;
 
-/** What the caller notes on a case for themself. */
+/** The caller's private notes on a case. */
 public record OwnNotesBody(List<NoteBody> notes) implements JsonBody {
   /**
-   * One note.
+   * A private note.
    *
-   * @param by where it is a task: the day by which it is to be done
-   * @param done whether that task is done
+   * @param by the due date, if the note is a task
+   * @param done whether the task is complete
    */
   public record NoteBody(
       String note, String text, Instant written, Optional<LocalDate> by, boolean done) {

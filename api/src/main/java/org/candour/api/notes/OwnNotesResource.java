@@ -20,7 +20,7 @@ import org.candour.casework.notes.NoteService;
 import org.candour.edge.AtMost;
 import org.candour.form.Typed;
 
-/** Notes and tasks of the caller's own on a case, which nobody else reads. */
+/** REST endpoint for the caller's notes and tasks on a case, which no other user can read. */
 @Path("partnerships/{partnership}/cases/{reference}/notes")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -36,7 +36,7 @@ public class OwnNotesResource {
   @PathParam("reference")
   String reference = "";
 
-  /** What is still to be done, the soonest first, then the newest notes. */
+  /** Lists open tasks, soonest first, followed by notes, newest first. */
   @GET
   public OwnNotesBody read() {
     return casework
@@ -46,7 +46,7 @@ public class OwnNotesResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Keeps a note in place of the one of this id; one without a text is taken away. */
+  /** Creates or replaces a note by ID. Empty text deletes it. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(NARRATIVE)

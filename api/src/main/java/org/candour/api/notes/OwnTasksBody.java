@@ -5,9 +5,8 @@ import java.util.List;
 import org.candour.api.json.JsonBody;
 import org.candour.casework.notes.OwnTask;
 
-/** What the caller still wants to do, in whichever case. */
+/** The caller's open private tasks across all cases. */
 public record OwnTasksBody(List<TaskBody> tasks) implements JsonBody {
-  /** One task. */
   public record TaskBody(String reference, String note, String text, LocalDate by) {
     static TaskBody of(OwnTask its) {
       return new TaskBody(

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import org.candour.api.edge.ApiCallers;
 import org.candour.casework.Casework;
 
-/** The tasks that the caller set themself, over all cases. */
+/** REST endpoint for the caller's private tasks across all cases. */
 @Path("partnerships/{partnership}/tasks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -18,7 +18,7 @@ public class OwnTasksResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** What is still to be done, the soonest first. */
+  /** Lists open tasks, soonest first. */
   @GET
   public OwnTasksBody tasks(@PathParam("partnership") String partnership) {
     return OwnTasksBody.of(casework.notes().tasks(callers.caller(partnership).who()));

@@ -1,4 +1,4 @@
-/** Notes and tasks of one's own on cases. */
+/** REST endpoints for a user's private notes and tasks on cases. */
 @NullMarked
 package org.candour.api.notes;
 

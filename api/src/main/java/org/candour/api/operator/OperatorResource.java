@@ -27,7 +27,9 @@ import org.candour.operating.Operating;
 import org.candour.operating.OperatorDesk;
 import org.candour.tenancy.PartnershipId;
 
-/** Opens and closes partnerships. For everybody but an operator there is nothing here. */
+/**
+ * REST endpoint for opening and closing partnerships. Responds 404 to callers other than operators.
+ */
 @Path("operator/partnerships")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -35,7 +37,7 @@ public class OperatorResource {
   @Inject ApiCallers callers;
   @Inject Operating operating;
 
-  /** All of them, by name. */
+  /** Lists all partnerships by name. */
   @GET
   public OpenPartnerships all() {
     return new OpenPartnerships(desk().all().stream().map(OperatorResource::row).toList());
@@ -45,7 +47,7 @@ public class OperatorResource {
     return new Row(one.id().value(), one.name(), one.opened(), one.closed());
   }
 
-  /** Opens one, which is open at once. */
+  /** Creates a partnership, which is open immediately. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response open(Form form) {
@@ -60,14 +62,14 @@ public class OperatorResource {
     return Settled.plainly(desk().open(wanted), Response.Status.CREATED, LinkBody::of);
   }
 
-  /** Makes a new link for the first person, which ends the one before. */
+  /** Issues a new invitation link for the first administrator, invalidating the previous one. */
   @POST
   @Path("{opened}/link")
   public Response link(@PathParam("opened") String opened) {
     return Settled.plainly(desk().linkAnew(id(opened)), Response.Status.CREATED, LinkBody::of);
   }
 
-  /** Closes it, or opens it again. */
+  /** Closes or reopens a partnership. */
   @POST
   @Path("{opened}/closing")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -90,16 +92,16 @@ public class OperatorResource {
     }
   }
 
-  /** The partnerships of the service. */
+  /** The partnerships hosted by the service. */
   public record OpenPartnerships(List<Row> partnerships) implements JsonBody {}
 
-  /** A partnership, and nothing of what it does. */
+  /** A partnership's name and dates, with none of its data. */
   public record Row(String partnership, String name, Instant opened, Optional<Instant> closed) {}
 
-  /** Whether a partnership is closed now. */
+  /** Whether a partnership is now closed. */
   public record Closing(boolean closed) implements JsonBody {}
 
-  /** The link for whoever runs a partnership first. */
+  /** The invitation link for a partnership's first administrator. */
   public record LinkBody(String partnership, String link, Instant until) implements JsonBody {
     static LinkBody of(MadeLink made) {
       return new LinkBody(

@@ -1,4 +1,4 @@
-/** The partnerships of the service, for whoever runs it. */
+/** REST endpoints with which the operator administers partnerships (tenants). */
 @NullMarked
 package org.candour.api.operator;
 

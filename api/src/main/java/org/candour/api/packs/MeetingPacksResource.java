@@ -22,7 +22,7 @@ import org.candour.edge.AtMost;
 import org.candour.edge.Heavy;
 import org.candour.edge.PackAnswer;
 
-/** The packs of a meeting. */
+/** REST endpoint for a meeting's packs. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -43,7 +43,6 @@ public class MeetingPacksResource {
     return new PackOf.OfMeeting(body, meeting);
   }
 
-  /** All of them. */
   @GET
   @Heavy
   public PacksBody list() {
@@ -52,7 +51,7 @@ public class MeetingPacksResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Make one, of what is in none yet. */
+  /** Creates a pack from the material not yet in one. */
   @POST
   @Heavy
   public Response make(@Context UriInfo here) {
@@ -63,7 +62,6 @@ public class MeetingPacksResource {
         PacksBody::of);
   }
 
-  /** One of them. */
   @GET
   @Path("{number}")
   @Heavy
@@ -73,7 +71,7 @@ public class MeetingPacksResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Keep a note of one's own on one of its parts. */
+  /** Saves the caller's private note on a part of the pack. */
   @POST
   @Path("{number}/notes")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -83,7 +81,7 @@ public class MeetingPacksResource {
     return PackNotes.keep(desk, callers.in(partnership), of(), number, form);
   }
 
-  /** Ask for its file. */
+  /** Requests generation of the PDF. */
   @POST
   @Path("{number}/pdf")
   @Heavy
@@ -93,7 +91,7 @@ public class MeetingPacksResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** The file, once it is made. */
+  /** Downloads the PDF once it has been generated. */
   @GET
   @Path("{number}/pdf")
   @Produces(MediaType.WILDCARD)

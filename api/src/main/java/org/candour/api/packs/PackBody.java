@@ -13,10 +13,10 @@ import org.candour.printing.Booklet.Unfit;
 import org.candour.printing.Passage;
 
 /**
- * A pack as whoever asks may read it.
+ * A pack as visible to the caller.
  *
- * @param pages how many it has; 0 while it is being made
- * @param pdf how far its file is; absent until somebody asks for it
+ * @param pages the page count; 0 while the pack is being built
+ * @param pdf the progress of PDF generation; absent until it is requested
  */
 public record PackBody(
     int number,
@@ -28,20 +28,20 @@ public record PackBody(
     List<PackPartBody> parts)
     implements JsonBody {
 
-  /** How far the file is. */
+  /** The progress of PDF generation. */
   public record PackFileBody(
       PackCopyRow.State state, int done, int parts, int percent, Optional<String> failure)
       implements JsonBody {}
 
   /**
-   * One part. Of one that is not for whoever asks, nothing is told but its pages.
+   * A part of a pack. Only the page numbers are given for a part that the caller may not see.
    *
-   * @param firstPage 0 where it is not in the file
-   * @param source whose it is, and of when
-   * @param reference of the case; absent for a part of the meeting itself
-   * @param file an attached file, by its id
-   * @param notPrinted why that file is not in the PDF
-   * @param note what whoever asks noted on it for themself
+   * @param firstPage 0 if the part is not in the PDF
+   * @param source its origin and date
+   * @param reference the case reference; absent for a part about the meeting itself
+   * @param file the ID of an attached file
+   * @param notPrinted why that file is not included in the PDF
+   * @param note the caller's private note on it
    */
   public record PackPartBody(
       int firstPage,
@@ -57,9 +57,9 @@ public record PackBody(
       implements JsonBody {}
 
   /**
-   * A paragraph, a question with its answer, or rows in columns.
+   * A paragraph, a question and answer, or a table.
    *
-   * @param onPages the page of each row, or of the whole
+   * @param onPages the page of each row, or of the whole passage
    */
   public record PassageBody(
       Optional<String> question,
@@ -118,7 +118,7 @@ public record PackBody(
     return all;
   }
 
-  /** One that stands on a page of its own. */
+  /** Converts a passage for use outside a pack, without page numbers. */
   public static PassageBody passage(Passage passage) {
     return of(passage, List.of());
   }

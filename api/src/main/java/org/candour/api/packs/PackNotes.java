@@ -12,14 +12,17 @@ import org.candour.casework.packs.PackOf;
 import org.candour.casework.packs.PackView;
 import org.candour.rule.Reason;
 
-/** Notes of the caller's own on the parts of a pack. */
+/** Handles requests to save the caller's private note on a part of a pack. */
 final class PackNotes {
-  /** The most bytes that one is sent in. */
+  /** Body size limit in bytes. */
   static final int LARGEST = 128 * 1024;
 
   private PackNotes() {}
 
-  /** The whole pack is answered, so it is opened first: that records the reading. */
+  /**
+   * Saves the note. Opens the pack first, because the response contains all of it and the access
+   * must be logged.
+   */
   static PackBody keep(PackDesk desk, Who who, PackOf of, int number, Form form) {
     int part = form.number("part");
     String text = form.optionalLongText("text", PackDesk.LONGEST_NOTE).orElse("");

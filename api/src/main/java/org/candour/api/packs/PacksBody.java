@@ -6,17 +6,18 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.packs.PacksView;
 
 /**
- * The packs of a meeting or a review.
+ * The packs of a meeting or review.
  *
- * @param fresh how many parts have come since the last one; counted for whoever may make one
+ * @param fresh the number of parts added since the last pack; counted only for users who may create
+ *     one
  */
 public record PacksBody(List<PackLineBody> packs, int fresh, boolean mayMake) implements JsonBody {
 
   /**
-   * One of them.
+   * A pack in the list.
    *
-   * @param number 1 for the first; those after it are supplements
-   * @param pages how many it has; 0 while it is being made
+   * @param number 1 for the first pack; later ones are supplements
+   * @param pages the page count; 0 while the pack is being built
    */
   public record PackLineBody(int number, Instant made, String by, int pages) implements JsonBody {}
 

@@ -1,4 +1,4 @@
-/** Packs of meetings and reviews, for programs. */
+/** REST endpoints for meeting and review packs. */
 @NullMarked
 package org.candour.api.packs;
 

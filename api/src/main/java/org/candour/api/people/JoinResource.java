@@ -23,7 +23,7 @@ import org.candour.operating.Joining;
 import org.candour.operating.Joining.Invited;
 import org.candour.operating.Joining.Standing;
 
-/** Coming into a partnership by a link, as the caller. */
+/** REST endpoint with which the caller accepts an invitation to a partnership. */
 @Path("join")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped

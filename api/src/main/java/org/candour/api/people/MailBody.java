@@ -7,24 +7,24 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.mail.MailView;
 
 /**
- * How the caller is told by mail, and for the business unit what did not go out.
+ * The caller's email preferences and, for the business unit, undelivered emails.
  *
- * @param address of the caller
- * @param daily whether one mail a day takes all
- * @param unreached who holds something today and has no address
+ * @param address the caller's email address
+ * @param daily whether notifications are combined into a daily digest
+ * @param unreached people with a current appointment but no email address
  */
 public record MailBody(
     Optional<String> address, boolean daily, List<NotSent> notSent, List<Unreached> unreached)
     implements JsonBody {
 
-  /** Somebody who cannot be told by mail. */
+  /** A person who cannot be notified by email. */
   public record Unreached(String person, String name) {}
 
   /**
-   * A mail that did not go out.
+   * An undelivered email.
    *
-   * @param references the cases it is about, of those that open for the caller
-   * @param next when it is tried again; absent where somebody has to see to it
+   * @param references the cases it concerns, limited to those the caller can access
+   * @param next the time of the next retry; absent if it needs manual attention
    */
   public record NotSent(
       String mail,

@@ -21,7 +21,10 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Terms;
 
-/** How people are told by mail, and what did not go out. None of this takes terms. */
+/**
+ * REST endpoint for email preferences and undelivered emails. Its commands accept no command
+ * options in the body.
+ */
 @Path("partnerships/{partnership}/mail")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -29,7 +32,7 @@ public class MailResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** How the caller is told; for the business unit also what did not go out. */
+  /** Returns the caller's preferences and, for the business unit, the undelivered emails. */
   @GET
   public MailBody show(@PathParam("partnership") String partnership) {
     return casework
@@ -39,7 +42,7 @@ public class MailResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Choose one mail a day, or each by itself. */
+  /** Chooses between a daily digest and individual emails. */
   @POST
   @Path("choice")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -48,7 +51,7 @@ public class MailResource {
     return answer(partnership, new Command.ChooseMail(form.yes("daily")), form, headers);
   }
 
-  /** Send a mail again that did not go out. */
+  /** Retries an undelivered email. */
   @POST
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)

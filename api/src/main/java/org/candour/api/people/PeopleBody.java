@@ -30,14 +30,14 @@ import org.candour.wording.FrameworkNames;
 import org.candour.wording.NameOrder;
 
 /**
- * The people of a partnership with what they hold.
+ * A partnership's people and their appointments.
  *
- * @param day the one that {@code state} and the vacancies are told of
- * @param tag the same as the ETag
- * @param manages whether the caller may add people and appoint
- * @param link by which somebody comes in who was just invited, where this service sends no mail
- * @param dueWithNobody what is due today in the cases that open for the caller, and has nobody to
- *     do it
+ * @param day the date to which {@code state} and the vacancies refer
+ * @param tag the ETag
+ * @param manages whether the caller may add and appoint people
+ * @param link the invitation link of a person just invited, if the service does not send email
+ * @param dueWithNobody tasks currently due that no user is available to do, in cases the caller can
+ *     access
  */
 public record PeopleBody(
     LocalDate day,
@@ -51,10 +51,10 @@ public record PeopleBody(
     implements JsonBody {
 
   /**
-   * Something due that nobody is there to do.
+   * A due task that no user is available to do.
    *
-   * @param reference the case; empty for what comes round outside any
-   * @param says why there is nobody
+   * @param reference the case reference; empty for a recurring obligation outside any case
+   * @param says why no user is available
    */
   public record WithNobody(
       String reference,
@@ -74,7 +74,7 @@ public record PeopleBody(
     }
   }
 
-  /** A link to hand over. It is answered once. */
+  /** An invitation link for the caller to pass on. It is returned only once. */
   public record Handed(String address, Instant until) {
     static Handed of(MadeLink made) {
       return new Handed(
@@ -84,12 +84,13 @@ public record PeopleBody(
   }
 
   /**
-   * A person, by the token's {@code sub}; until they have come in, by an id of their own.
+   * A person, identified by their token's {@code sub} claim, or by a provisional ID until they
+   * accept their invitation.
    *
-   * @param address their work email address, for whoever may name people
-   * @param telephone for the same, and for themself
+   * @param address their work email address, shown to users who manage people
+   * @param telephone shown to those users and to the person themselves
    * @param cover who covers for them
-   * @param invited how their invitation stands, while they have not come in
+   * @param invited their pending invitation, if any
    */
   public record PersonBody(
       String person,
@@ -100,7 +101,7 @@ public record PeopleBody(
       Optional<Invitation> invited,
       List<AppointmentBody> appointments) {}
 
-  /** Who covers for somebody, from the first to the last day. */
+  /** A person providing cover between two dates, inclusive. */
   public record Cover(String person, LocalDate from, LocalDate until) {
     static Cover of(Covering its) {
       return new Cover(its.by().value(), its.from(), its.until());
@@ -150,32 +151,32 @@ public record PeopleBody(
     }
   }
 
-  /** How an appointment stands on a day. */
+  /** The state of an appointment on a given date. */
   public enum State {
-    /** It begins later. */
+    /** Starts later. */
     PLANNED,
     HELD,
     ENDED
   }
 
-  /** What somebody holds. */
+  /** The kind of role that an appointment confers. */
   public enum Kind {
     POST,
     SEAT,
     DEPUTY,
-    /** Works for an agency, and holds nothing else by it. */
+    /** Works for an agency, with no further role from this appointment. */
     AGENCY
   }
 
   /**
-   * One appointment.
+   * An appointment.
    *
-   * @param place of the entry that made it
-   * @param says what is held, in words
-   * @param until the last day, still held on it
-   * @param left the moment on the last day from which it gives nothing more
+   * @param place the sequence number of the entry that created it
+   * @param says the role, as text
+   * @param until the last day, inclusive
+   * @param left the instant on the last day at which its permissions end
    * @param because why it ended early, if it did
-   * @param endPlace of the entry that ended it early
+   * @param endPlace the sequence number of the entry that ended it early
    */
   public record AppointmentBody(
       String appointment,
@@ -193,7 +194,7 @@ public record PeopleBody(
       Optional<AppointmentEnded.Because> because,
       Optional<Long> endPlace) {}
 
-  /** A seat or place that nobody holds. */
+  /** A vacant seat or place. */
   public record VacancyBody(
       String body,
       String seat,
@@ -202,10 +203,10 @@ public record PeopleBody(
       String says,
       Optional<RuleBody> rule) {}
 
-  /** A post that every agency is to have filled, and this agency has not. */
+  /** A post that every agency must fill and this agency has not. */
   public record UnheldBody(String post, String agency, String says, Optional<RuleBody> rule) {}
 
-  /** The people as they are answered, by name. */
+  /** Creates the response, with people sorted by name. */
   public static PeopleBody of(PeopleView view, PersonId caller, List<Lists.WorkRow> dueWithNobody) {
     List<PersonBody> people = new ArrayList<>();
     for (PersonId person : view.roster().people()) {

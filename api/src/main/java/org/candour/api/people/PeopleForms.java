@@ -21,7 +21,7 @@ import org.candour.framework.Framework;
 import org.candour.journal.Happening.AppointmentEnded.Because;
 import org.candour.tenancy.PersonId;
 
-/** The forms of what may be asked about people: one for each command, told apart by {@code do}. */
+/** Parses requests for commands about people. The {@code do} field selects the command. */
 public final class PeopleForms {
   private static final Map<String, Kind> KINDS = Codes.all(Kind.class);
   private static final Map<String, Because> REASONS = Codes.all(Because.class);
@@ -53,7 +53,7 @@ public final class PeopleForms {
               Map.entry("withdraw-appointment", (form, framework, handsOver) -> withdraw(form)),
               Map.entry("erase", (form, framework, handsOver) -> Erasures.read(form))));
 
-  /** How one of them is read. */
+  /** Parses one kind of command. */
   @FunctionalInterface
   private interface Reading {
     Command.OnPeople of(Form form, Framework framework, boolean handsOver);
@@ -61,15 +61,16 @@ public final class PeopleForms {
 
   private PeopleForms() {}
 
-  /** The names that {@code do} may have. */
+  /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
     return FORMS.keySet();
   }
 
   /**
-   * The command in this form; faults go to the form.
+   * Parses the command. Validation errors are collected in the form.
    *
-   * @param handsOver whether whoever invites somebody gets the link, since no mail is sent
+   * @param handsOver whether an invitation link is returned to the caller, because the service
+   *     sends no email
    */
   public static Command.OnPeople read(Form form, Framework framework, boolean handsOver) {
     return form.oneOf("do", FORMS, PeopleForms::nothing).of(form, framework, handsOver);

@@ -39,19 +39,24 @@ import org.candour.edge.AtMost;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
-/** The people of a partnership, what they hold, and the partnership's own journal. */
+/**
+ * REST endpoint for a partnership's people, their appointments and the partnership's own journal.
+ */
 @Path("partnerships/{partnership}/people")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class PeopleResource {
-  /** What is declared of a person may hold a narrative. */
+  /** Body size limit in bytes. A declaration about a person may contain a narrative. */
   private static final int NARRATIVES = 64 * 1024;
 
   @Inject ApiCallers callers;
   @Inject Casework casework;
   @Inject Config config;
 
-  /** Everybody with what they hold, held or are to hold, and the vacant seats of a day. */
+  /**
+   * Lists all people with their past, current and planned appointments, and the vacancies on a
+   * given date.
+   */
   @GET
   public Response list(
       @PathParam("partnership") String partnership, @QueryParam("day") @Nullable String day) {
@@ -63,14 +68,17 @@ public class PeopleResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** The people with what nobody is there to do, as it is once an entry has been recorded. */
+  /**
+   * Builds responses that look up unassigned tasks lazily, so that they reflect the entry just
+   * recorded.
+   */
   private Settled<PeopleView> settled(Who who) {
     return new Settled<>(
         view -> PeopleBody.of(view, who.person(), casework.lists().dueWithNobody(who)),
         PeopleView::tag);
   }
 
-  /** Record an entry: {@code do} says which. */
+  /** Executes the command selected by {@code do}. */
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -86,7 +94,7 @@ public class PeopleResource {
     return settled(who).answer(casework.people().on(who, command, TermsOf.resting(command, terms)));
   }
 
-  /** Every entry of the partnership's own journal, in order; or those after a place. */
+  /** Returns the partnership's own journal in order, optionally only after a sequence number. */
   @GET
   @Path("journal")
   public Journal journal(
@@ -113,6 +121,6 @@ public class PeopleResource {
             .toList());
   }
 
-  /** The journal of a partnership itself. */
+  /** The partnership's own journal. */
   public record Journal(ChainCheck chain, List<EntryBody> entries) implements JsonBody {}
 }

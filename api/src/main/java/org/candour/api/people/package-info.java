@@ -1,6 +1,6 @@
 /**
- * The people of a partnership and what they hold. May import the platform core and the other parts
- * of the interface that have no resources.
+ * REST endpoints for a partnership's people and their appointments. May depend on the platform core
+ * and on API packages that have no endpoints of their own.
  */
 @NullMarked
 package org.candour.api.people;

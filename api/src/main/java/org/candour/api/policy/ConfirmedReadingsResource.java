@@ -17,7 +17,7 @@ import org.candour.api.json.Form;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 
-/** Readings of unclear sources that the partnership confirms. */
+/** REST endpoint with which a partnership confirms interpretations of unclear source documents. */
 @Path("partnerships/{partnership}/policy/readings")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -25,7 +25,7 @@ public class ConfirmedReadingsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** Confirm how the policy in force reads a rule. */
+  /** Confirms how the policy in force interprets a rule. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response confirm(

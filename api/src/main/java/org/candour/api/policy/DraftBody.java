@@ -15,12 +15,11 @@ import org.candour.config.FrameworkReader;
 import org.candour.config.ReadFramework;
 
 /**
- * A draft with its text.
+ * A policy draft with its text.
  *
- * @param newer whether a version was published since whose changes it lacks
- * @param withdrawn the version that it was made from, if that was withdrawn and its changes are
- *     still in it
- * @param clashes parts that somebody else changed meanwhile, so that nothing was saved
+ * @param newer whether it lacks the changes of a version published since
+ * @param withdrawn its base version, if that was withdrawn and the draft still contains its changes
+ * @param clashes merge conflicts with another user's edits, which prevented the save
  */
 public record DraftBody(
     DraftLine draft,
@@ -35,9 +34,9 @@ public record DraftBody(
     implements JsonBody {
 
   /**
-   * A draft in a list.
+   * A summary of a draft.
    *
-   * @param left why it may be left over
+   * @param left why it may be obsolete
    */
   public record DraftLine(
       String draft,
@@ -57,7 +56,7 @@ public record DraftBody(
     }
   }
 
-  /** One save. */
+  /** A saved revision. */
   public record SaveBody(
       int revision,
       String by,

@@ -41,7 +41,7 @@ import org.candour.edge.AtMost;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** Drafts of a partnership's policy: the same as on its pages, with the same refusals. */
+/** REST endpoint for a partnership's policy drafts. Applies the same rules as the pages. */
 @Path("partnerships/{partnership}/drafts")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -51,7 +51,7 @@ public class DraftsResource {
   private static final Settled<DraftView> SETTLED =
       new Settled<>(DraftBody::of, draft -> Integer.toString(draft.draft().revision()));
 
-  /** What can be done to a draft beside writing it. */
+  /** Parsers for the draft commands other than editing, by {@code do} value. */
   private static final Map<String, BiFunction<Form, String, OnPolicy>> ACTS =
       Map.of(
           "undo", DraftsResource::undo,
@@ -73,7 +73,7 @@ public class DraftsResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** Every draft, the newest first. */
+  /** Lists all drafts, newest first. */
   @GET
   public DraftList all() {
     Who who = callers.in(partnership);
@@ -114,7 +114,7 @@ public class DraftsResource {
         draft -> draft.draft().id());
   }
 
-  /** One with its text, its defects and every save. */
+  /** Returns a draft with its text, validation errors and revisions. */
   @GET
   @Path("{draft}")
   @Paced(Pace.POLICY)
@@ -122,13 +122,13 @@ public class DraftsResource {
     return SETTLED.ok(found(draft)).build();
   }
 
-  /** Undo a change, set it aside, throw it away and so on: {@code do} says which. */
+  /** Executes the command selected by {@code do}, such as undo, set aside or discard. */
   @POST
   @Path("{draft}")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response act(@PathParam("draft") String draft, Form form, @Context HttpHeaders headers) {
     Who who = callers.in(partnership);
-    found(draft); // before what is asked of it: of none that there is not anything is wrong
+    found(draft); // a missing draft gives 404 before the body is validated
     OnPolicy command =
         form.oneOf(
                 "do",
@@ -142,7 +142,7 @@ public class DraftsResource {
     return SETTLED.answer(casework.drafts().on(who, command, new TermsOf(headers).now()));
   }
 
-  /** Write the policy anew, on the revision that {@code If-Match} names. */
+  /** Replaces the policy text, based on the revision in {@code If-Match}. */
   @PUT
   @Path("{draft}/text")
   @Consumes(YAML)
@@ -153,7 +153,7 @@ public class DraftsResource {
     return write(draft, headers, old -> new PolicyText(letters(yaml), old.examples()));
   }
 
-  /** The same for the examples beside it. */
+  /** Replaces the examples, based on the revision in {@code If-Match}. */
   @PUT
   @Path("{draft}/examples")
   @Consumes(YAML)
@@ -164,7 +164,7 @@ public class DraftsResource {
     return write(draft, headers, old -> new PolicyText(old.text(), letters(yaml)));
   }
 
-  /** Send a draft for approval. Its examples are played first. */
+  /** Submits a draft for approval. Its examples are run first. */
   @POST
   @Path("{draft}/proposal")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -204,7 +204,7 @@ public class DraftsResource {
                 new TermsOf(headers).now()));
   }
 
-  /** However it was saved. */
+  /** Decodes uploaded YAML in any supported encoding, rejecting content that is not text. */
   static String letters(byte[] yaml) {
     SavedText.other(yaml)
         .ifPresent(
@@ -232,6 +232,6 @@ public class DraftsResource {
     return casework.drafts().draft(callers.in(partnership), draft).orElseThrow(Stopped::notFound);
   }
 
-  /** Drafts, the newest first. */
+  /** Drafts, newest first. */
   public record DraftList(List<DraftBody.DraftLine> drafts) implements JsonBody {}
 }

@@ -23,14 +23,14 @@ import org.candour.edge.AtMost;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** Versions that wait for approval, and the answer of a second person. */
+/** REST endpoint for proposed versions and their approval by a second person. */
 @Path("partnerships/{partnership}/proposals")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ProposalsResource {
   private static final int LONGEST = 1024 * 1024;
 
-  /** Two documents, in up to two bytes for most signs that JSON writes otherwise. */
+  /** Body size limit: two documents, allowing two bytes per character for JSON escaping. */
   private static final int BOTH = 4 * LONGEST;
 
   private static final Map<String, Boolean> ANSWERS = Map.of("approve", true, "return", false);
@@ -41,7 +41,10 @@ public class ProposalsResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** Send a text for approval that is kept elsewhere. Refused, it leaves nothing behind. */
+  /**
+   * Submits externally maintained policy text for approval. A refused submission leaves no draft
+   * behind.
+   */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(BOTH)
@@ -59,14 +62,14 @@ public class ProposalsResource {
         casework.versions(), callers.in(partnership), proposed, new TermsOf(headers).now());
   }
 
-  /** A version that was sent for approval. */
+  /** Returns a version submitted for approval. */
   @GET
   @Path("{version}")
   public VersionBody proposal(@PathParam("version") String version) {
     return VersionBody.of(found(version), casework.versions(), callers.in(partnership));
   }
 
-  /** Approve exactly the text whose hash is sent, or return it with the reason. */
+  /** Approves exactly the text with the given hash, or returns it with a reason. */
   @POST
   @Path("{version}/answer")
   @Consumes(MediaType.APPLICATION_JSON)

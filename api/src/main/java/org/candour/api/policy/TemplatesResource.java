@@ -22,7 +22,10 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.jspecify.annotations.Nullable;
 
-/** The templates that ship with the service, beside a partnership's own policy. */
+/**
+ * REST endpoint for listing the bundled policy templates and comparing a partnership's policy with
+ * them.
+ */
 @Path("partnerships/{partnership}/templates")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -33,7 +36,7 @@ public class TemplatesResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** All of them; first the one that the policy began with. */
+  /** Lists the templates, starting with the one the policy was created from. */
   @GET
   public Templates all() {
     Caller caller = callers.caller(partnership);
@@ -41,7 +44,7 @@ public class TemplatesResource {
         casework.templates().all(caller.who()).stream().map(Template::of).toList());
   }
 
-  /** What a version, or the one in force, says otherwise than a template. */
+  /** Compares a version, by default the one in force, with a template. */
   @GET
   @Path("{template}/comparison")
   @Paced(Pace.POLICY)
@@ -63,14 +66,13 @@ public class TemplatesResource {
         casework.versions().between(older.policy(), newer.policy().orElseThrow()));
   }
 
-  /** Every template. */
   public record Templates(List<Template> templates) implements JsonBody {}
 
   /**
-   * One template.
+   * A bundled template.
    *
-   * @param says for whom it is
-   * @param begun whether the partnership's policy began with it
+   * @param says who it is intended for
+   * @param begun whether the partnership's policy was created from it
    */
   public record Template(String template, String name, String says, boolean begun) {
     static Template of(TemplateView view) {
@@ -78,7 +80,7 @@ public class TemplatesResource {
     }
   }
 
-  /** Sentences that a version has otherwise than a template. */
+  /** The sentences in which a version differs from a template. */
   public record TemplateCompared(String template, int version, List<ChangedSentence> changes)
       implements JsonBody {}
 }

@@ -24,7 +24,10 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.candour.proof.Octets;
 
-/** A text that is kept elsewhere and the cases that are running. No draft comes of it. */
+/**
+ * REST endpoint for a dry run of externally maintained policy text against open cases. No draft is
+ * created.
+ */
 @Path("partnerships/{partnership}/frameworks/trial/cases")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -37,7 +40,7 @@ public class TextTrialResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** Begin to try what would be proposed with it. */
+  /** Starts a dry run of the policy that submitting this text would propose. */
   @POST
   @Consumes("application/yaml")
   @AtMost(LARGEST)
@@ -59,7 +62,7 @@ public class TextTrialResource {
         .build();
   }
 
-  /** How far that has come, and what it found. */
+  /** Returns the dry run's progress and findings. */
   @GET
   public RunningCasesBody tried() {
     Who who = callers.in(partnership);

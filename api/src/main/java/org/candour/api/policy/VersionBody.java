@@ -18,16 +18,17 @@ import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.tenancy.PersonId;
 
 /**
- * A version of the policy on its way, from the day it is sent for approval.
+ * A policy version and its status, from submission for approval onwards.
  *
- * @param sha256 of its text, by which it is approved; absent once it was returned
- * @param writers who wrote in it, by name
- * @param approves whether whoever asks may approve it
- * @param nobodyApproves what to do where nobody is left who could; absent where somebody is
- * @param noted what stands out about whoever approved it, or about the caller who may
- * @param undoneBy scheduled versions that would undo what it changes
- * @param keptBy versions ahead that were made from it and have its changes too
- * @param keeps what it has of the version that it was made from, where that was withdrawn
+ * @param sha256 the hash of its text, which an approval must quote; absent once it has been
+ *     returned
+ * @param writers the names of its authors
+ * @param approves whether the caller may approve it
+ * @param nobodyApproves advice if no eligible approver remains; otherwise absent
+ * @param noted points to note about its approver, or about the caller as a possible approver
+ * @param undoneBy scheduled versions that would revert its changes
+ * @param keptBy later versions based on it that also contain its changes
+ * @param keeps the changes it retains from its base version, if that was withdrawn
  */
 public record VersionBody(
     int version,
@@ -43,7 +44,7 @@ public record VersionBody(
     Optional<KeptChanges> keeps)
     implements JsonBody {
 
-  /** A scheduled version that lacks what this one changes, and what it has otherwise. */
+  /** A scheduled version that lacks this version's changes, with the differences. */
   public record Undone(int version, LocalDate inForceFrom, List<ChangedSentence> changes) {
     static Undone of(Undoing its) {
       return new Undone(its.version(), its.from(), its.changes());
@@ -51,10 +52,10 @@ public record VersionBody(
   }
 
   /**
-   * What stays of a version that is withdrawn.
+   * Changes of a withdrawn version that survive in another.
    *
-   * @param version the other one of the two
-   * @param inForceFrom from which day it holds all the same
+   * @param version the other version of the pair
+   * @param inForceFrom the date from which the changes apply despite the withdrawal
    */
   public record KeptChanges(int version, LocalDate inForceFrom, List<ChangedSentence> changes) {
     static KeptChanges of(int version, Kept its) {
@@ -81,13 +82,13 @@ public record VersionBody(
         versions.keptIn(who, view).map(its -> KeptChanges.of(its.of(), its)));
   }
 
-  /** Carries out a command on a version: how it stands then, or why it does not. */
+  /** Executes a command on a version and returns its new status or the refusal. */
   static Response answered(VersionService versions, Who who, Command.OnVersion what, Terms terms) {
     return Settled.plainly(
         versions.on(who, what, terms), Response.Status.OK, view -> of(view, versions, who));
   }
 
-  /** The version of this number among those that somebody may see. */
+  /** Finds a version among those visible to the caller, or responds 404. */
   static VersionView found(List<VersionView> all, String version) {
     return all.stream()
         .filter(one -> Integer.toString(one.version()).equals(version))

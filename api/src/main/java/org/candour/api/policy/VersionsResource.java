@@ -29,7 +29,7 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.jspecify.annotations.Nullable;
 
-/** What a published version changes, and how one is withdrawn before its day. */
+/** REST endpoint for comparing published versions and withdrawing one that is not yet in force. */
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -40,7 +40,7 @@ public class VersionsResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** Withdraw a version before its day. */
+  /** Withdraws a version before it comes into force. */
   @POST
   @Path("{version}/withdrawal")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -55,7 +55,7 @@ public class VersionsResource {
         new TermsOf(headers).now());
   }
 
-  /** What a version says otherwise than another, or than the one before it. */
+  /** Compares a version with another, by default its base version. */
   @GET
   @Path("{version}/comparison")
   @Paced(Pace.POLICY)
@@ -76,7 +76,7 @@ public class VersionsResource {
             .orElse(List.of()));
   }
 
-  /** Sentences that differ between two versions, and what was done to the examples. */
+  /** The changed sentences and examples between two versions. */
   public record Compared(
       int version, int with, List<ChangedSentence> changes, List<String> examples)
       implements JsonBody {}

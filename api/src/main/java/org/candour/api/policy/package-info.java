@@ -1,6 +1,6 @@
 /**
- * Drafts of a partnership's policy, their approval, and versions side by side. May import
- * tenant-config, the platform core and the other parts of the interface that have no resources.
+ * REST endpoints for policy drafts, their approval and version comparison. May depend on framework
+ * configuration, the platform core and API packages that have no endpoints of their own.
  */
 @NullMarked
 package org.candour.api.policy;

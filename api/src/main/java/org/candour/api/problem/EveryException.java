@@ -16,7 +16,10 @@ import org.candour.casework.store.StoreAway;
 import org.candour.edge.LoggedFault;
 import org.candour.edge.RequestId;
 
-/** Turns whatever was thrown into a problem. What went wrong on our side is logged, never shown. */
+/**
+ * Maps any exception to a problem response. Details of internal errors are logged and never
+ * returned.
+ */
 @Provider
 public class EveryException implements ExceptionMapper<Throwable> {
   private static final Logger LOG = Logger.getLogger(EveryException.class.getName());
@@ -64,7 +67,7 @@ public class EveryException implements ExceptionMapper<Throwable> {
         + " to be changed. Nothing was recorded.";
   }
 
-  /** What the server says before a resource is reached. */
+  /** Maps client errors raised by JAX-RS before a resource is reached. */
   private static Optional<Response> routing(WebApplicationException web) {
     if (web instanceof NotAllowedException not) {
       return Optional.of(notAllowed(not));

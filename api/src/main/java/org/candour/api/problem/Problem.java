@@ -6,10 +6,10 @@ import org.candour.api.json.JsonBody;
 import org.candour.rule.Reason;
 
 /**
- * A problem as RFC 9457 has it, with every reason.
+ * An RFC 9457 problem details body, extended with all reasons.
  *
- * @param current how the thing stands now, when the request rested on an older state of it
- * @param incident the number under which a failure of ours was logged
+ * @param current the resource's current state, if the request was based on a stale one
+ * @param incident the ID under which an internal error was logged
  */
 public record Problem(
     String type,
@@ -24,15 +24,12 @@ public record Problem(
     reasons = List.copyOf(reasons);
   }
 
-  /** The media type of problems. */
   public static final String MEDIA_TYPE = "application/problem+json";
 
-  /** A problem without reasons of its own. */
   public static Problem of(ProblemType type, String detail) {
     return of(type, detail, List.of());
   }
 
-  /** A problem with every reason. */
   public static Problem of(ProblemType type, String detail, List<Reason> reasons) {
     return new Problem(
         type.uri(),
@@ -44,12 +41,12 @@ public record Problem(
         Optional.empty());
   }
 
-  /** With the state as it is now. */
+  /** Returns a copy with the resource's current state. */
   public Problem having(Object now) {
     return new Problem(type, title, status, detail, reasons, Optional.of(now), incident);
   }
 
-  /** With the number under which it was logged. */
+  /** Returns a copy with the incident ID. */
   public Problem loggedAs(String number) {
     return new Problem(type, title, status, detail, reasons, current, Optional.of(number));
   }

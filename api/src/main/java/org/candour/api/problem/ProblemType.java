@@ -2,7 +2,10 @@ package org.candour.api.problem;
 
 import java.util.Locale;
 
-/** Every kind of failure. Its address, below {@code /api/problems}, is served as a short text. */
+/**
+ * The kinds of API error. Each has a URL under {@code /api/problems} that serves a short
+ * explanation.
+ */
 public enum ProblemType {
   NOT_JSON(
       400,
@@ -107,27 +110,27 @@ public enum ProblemType {
     this.means = means;
   }
 
-  /** The HTTP status. */
+  /** Returns the HTTP status code. */
   public int status() {
     return status;
   }
 
-  /** The same words every time. */
+  /** Returns the title, which is the same for every occurrence. */
   public String title() {
     return title;
   }
 
-  /** What it means and what to do, for whoever writes a client. */
+  /** Returns the explanation and advice for client developers. */
   public String means() {
     return means;
   }
 
-  /** The last part of its address. */
+  /** Returns the last path segment of the type's URL. */
   public String slug() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Its address, relative to the server. */
+  /** Returns the type's URL, relative to the server root. */
   public String uri() {
     return "/api/problems/" + slug();
   }

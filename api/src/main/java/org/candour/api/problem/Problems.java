@@ -4,11 +4,11 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.rule.Reason;
 
-/** The problems that are answered from more than one place, in the same words. */
+/** Factories for problems raised in several places, so that their wording is identical. */
 public final class Problems {
   private Problems() {}
 
-  /** Nothing here, or nothing here for this person: the answer does not say which. */
+  /** The 404 problem. It does not reveal whether the resource is missing or merely inaccessible. */
   public static Problem notFound() {
     return Problem.of(
         ProblemType.NOT_FOUND,
@@ -16,7 +16,7 @@ public final class Problems {
             + " address.");
   }
 
-  /** No token, or one that does not hold. */
+  /** The 401 problem for a missing or invalid token. */
   public static Problem notSignedIn() {
     return Problem.of(
         ProblemType.NOT_SIGNED_IN,
@@ -24,7 +24,7 @@ public final class Problems {
             + " was sent is missing a part, has expired or was not issued for this service.");
   }
 
-  /** What stopped a request before a resource was reached, by the status the server gives it. */
+  /** Maps the status of an error raised before a resource was reached. */
   static Problem unreached(int status) {
     return switch (status) {
       case 401 -> notSignedIn();
@@ -42,7 +42,10 @@ public final class Problems {
     };
   }
 
-  /** A refusal with every reason; 403 where only the person's appointments stand against it. */
+  /**
+   * A refusal with all its reasons: 403 if they all concern the caller's permissions, otherwise
+   * 422.
+   */
   public static Problem refused(List<Reason> reasons) {
     boolean onlyAuthority =
         !reasons.isEmpty() && reasons.stream().allMatch(r -> r.kind() == Reason.Kind.AUTHORITY);
@@ -57,7 +60,7 @@ public final class Problems {
         : "There are " + reasons + " reasons. Nothing was recorded but the refusal.";
   }
 
-  /** The answer of a problem. */
+  /** Builds the HTTP response for a problem. */
   public static Response.ResponseBuilder answer(Problem problem) {
     return Response.status(problem.status())
         .type(Problem.MEDIA_TYPE)

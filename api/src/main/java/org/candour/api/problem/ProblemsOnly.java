@@ -12,9 +12,8 @@ import java.io.IOException;
 import org.candour.api.json.Wire;
 
 /**
- * What the server would answer in words of its own, because it happens before a resource is reached
- * (a {@code Content-Type} that is none, an {@code Accept} that cannot be read), is answered as a
- * problem like everything else.
+ * Replaces the container's own error pages with problem responses, for errors raised before a
+ * resource is reached, such as a malformed {@code Content-Type} or {@code Accept} header.
  */
 @WebFilter(
     urlPatterns = {"/api", "/api/*"},

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.rule.Reason;
 
-/** One reason: what is wrong, what mends it, the rule it rests on and the field it speaks of. */
+/** A reason for an error or refusal, with its remedy, rule and field where they apply. */
 public record ReasonBody(
     String says,
     Reason.Kind kind,
@@ -12,7 +12,6 @@ public record ReasonBody(
     Optional<RuleBody> rule,
     Optional<String> field) {
 
-  /** The reason as it is answered. */
   public static ReasonBody of(Reason reason) {
     return new ReasonBody(
         reason.says(),
@@ -22,7 +21,6 @@ public record ReasonBody(
         reason.field());
   }
 
-  /** Every reason. */
   public static List<ReasonBody> all(List<Reason> reasons) {
     return reasons.stream().map(ReasonBody::of).toList();
   }

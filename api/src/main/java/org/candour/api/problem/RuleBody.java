@@ -7,10 +7,10 @@ import org.candour.rule.Rule;
 import org.candour.rule.RuleId;
 
 /**
- * A rule of the partnership with its place in the partnership's own document.
+ * A partnership's rule, with its citation in the source document.
  *
- * @param assumed the reading taken where the document is unclear
- * @param setAsideBy the posts whose holders alone may go past it with a reason
+ * @param assumed the interpretation used where the document is unclear
+ * @param setAsideBy the only posts whose holders may override it with a justification
  */
 public record RuleBody(
     RuleId id,
@@ -20,10 +20,9 @@ public record RuleBody(
     Optional<String> assumed,
     Optional<List<String>> setAsideBy) {
 
-  /** Where the rule stands. */
+  /** The document and section that a rule comes from. */
   public record Cites(String document, String section) {}
 
-  /** The rule as it is answered. */
   public static RuleBody of(Rule rule) {
     Cites cites = new Cites(rule.cites().document(), rule.cites().section());
     return new RuleBody(

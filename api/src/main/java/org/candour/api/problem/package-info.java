@@ -1,6 +1,6 @@
 /**
- * Problem details (RFC 9457): every way a request can fail, in plain words with every reason. May
- * import the platform core and {@code api.json}.
+ * Error responses as problem details (RFC 9457), in plain English and with every reason. May depend
+ * on the platform core and on the API's JSON handling.
  */
 @NullMarked
 package org.candour.api.problem;

@@ -15,7 +15,10 @@ import org.candour.casework.record.Exports;
 import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 
-/** A case, or the proof of one decision, as a file that can be checked without the service. */
+/**
+ * REST endpoint that exports a case, or the proof of one decision, as a file that can be verified
+ * offline.
+ */
 @Path("partnerships/{partnership}/cases")
 @Produces("application/zip")
 @RequestScoped
@@ -23,7 +26,7 @@ public class ExportResource {
   @Inject ApiCallers callers;
   @Inject Exports exports;
 
-  /** The whole case, as far as the person may see it. */
+  /** Exports everything in the case that the caller may see. */
   @GET
   @Path("{reference}/export")
   @Paced(Pace.EXPORT)
@@ -32,7 +35,7 @@ public class ExportResource {
     return file(exports.ofCase(callers.caller(partnership).who(), reference));
   }
 
-  /** The proof of the decision in an entry. */
+  /** Exports the proof of the decision recorded in an entry. */
   @GET
   @Path("{reference}/decisions/{place}/proof")
   @Paced(Pace.EXPORT)

@@ -18,8 +18,8 @@ import org.candour.proof.SignedHead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signed heads of a partnership, for whoever keeps a copy of them. They hold hashes and counts,
- * and nothing of any case.
+ * REST endpoint for a partnership's signed tree heads, for parties that keep an independent copy.
+ * Heads contain only hashes and counts, no case data.
  */
 @Path("partnerships/{partnership}/heads")
 @Produces(MediaType.APPLICATION_JSON)
@@ -28,7 +28,7 @@ public class HeadsResource {
   @Inject ApiCallers callers;
   @Inject SignedHeads heads;
 
-  /** The next heads after a counter, in order. */
+  /** Returns the next heads after the given counter, in order. */
   @GET
   public Heads after(
       @PathParam("partnership") String partnership, @QueryParam("after") @Nullable String after) {
@@ -39,10 +39,12 @@ public class HeadsResource {
             .toList());
   }
 
-  /** Some heads. */
   public record Heads(List<Head> heads) implements JsonBody {}
 
-  /** A head; the block is the text that is signed, with its signature, as in a file of heads. */
+  /**
+   * A signed tree head. The block is the signed text with its signature, in the format of a heads
+   * file.
+   */
   public record Head(long counter, Instant made, long leaves, long entries, String block) {
     static Head of(SignedHead it) {
       return new Head(

@@ -14,8 +14,8 @@ import org.candour.casework.record.SignedHeads;
 import org.candour.proof.PublicKeyOf;
 
 /**
- * The public keys that heads and exports were ever signed with. Anybody may read them: whoever was
- * given an export has to know whose signature it bears.
+ * REST endpoint for all public keys ever used to sign tree heads and exports. It is public so that
+ * any recipient of an export can check its signature.
  */
 @Path("record/keys")
 @Produces(MediaType.APPLICATION_JSON)
@@ -24,17 +24,17 @@ import org.candour.proof.PublicKeyOf;
 public class KeysResource {
   @Inject SignedHeads heads;
 
-  /** All of them, the one that signs now last. */
+  /** Lists the keys, with the current signing key last. */
   @GET
   public Keys keys() {
     List<Key> keys = heads.keys().stream().map(Key::of).toList();
     return new Keys(keys.get(keys.size() - 1).id(), keys);
   }
 
-  /** The keys, and the id of the one that signs now. */
+  /** The keys and the ID of the current signing key. */
   public record Keys(String signsNow, List<Key> keys) implements JsonBody {}
 
-  /** A key: its id, and the key itself as X.509 SubjectPublicKeyInfo in Base64. */
+  /** A public key, encoded as X.509 SubjectPublicKeyInfo in Base64. */
   public record Key(String id, String algorithm, String encoded) {
     static Key of(PublicKeyOf key) {
       return new Key(

@@ -9,14 +9,14 @@ import org.candour.casework.record.Refused;
 import org.candour.casework.request.Lists;
 import org.candour.rule.Rule;
 
-/** A page of what was refused. */
+/** A page of the log of refused commands. */
 public record RefusalsBody(List<Row> refusals, int page, int pages, long total)
     implements JsonBody {
   /**
-   * One refusal.
+   * A refused command.
    *
-   * @param operation what an entry says in {@code do}, or the like of what is no entry
-   * @param reference of the case, where it opens for whoever asks
+   * @param operation the command's {@code do} value, or an equivalent name for other operations
+   * @param reference the case reference, if the caller can access the case
    */
   public record Row(
       Instant at,
@@ -28,10 +28,10 @@ public record RefusalsBody(List<Row> refusals, int page, int pages, long total)
       List<Broken> rules,
       boolean changedMeanwhile) {}
 
-  /** Where a meeting is found. */
+  /** Identifies a meeting. */
   public record Meeting(String body, String meeting) {}
 
-  /** A rule that refused, and what it says. */
+  /** A rule that caused the refusal, with its text. */
   public record Broken(String id, Optional<String> says) {}
 
   static RefusalsBody of(Lists.Page<Refused> page) {

@@ -15,8 +15,8 @@ import org.candour.casework.Casework;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was refused in a partnership, for the business unit and the scrutineer; to all others it is
- * not there.
+ * REST endpoint for a partnership's log of refused commands. Available to the business unit and the
+ * scrutineer; other callers get 404.
  */
 @Path("partnerships/{partnership}/refusals")
 @Produces(MediaType.APPLICATION_JSON)
@@ -25,7 +25,7 @@ public class RefusalsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** A page of them, the newest first. */
+  /** Returns a page of refusals, newest first. */
   @GET
   public RefusalsBody read(
       @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {

@@ -1,6 +1,7 @@
 /**
- * The record as such: exports that anybody can check, the signed heads and the keys they are signed
- * with. May import the platform core and the other parts of the interface that have no resources.
+ * REST endpoints for the audit trail: independently verifiable exports, signed tree heads and their
+ * public keys. May depend on the platform core and on API packages that have no endpoints of their
+ * own.
  */
 @NullMarked
 package org.candour.api.record;

@@ -10,7 +10,7 @@ import org.candour.casework.retention.RecordOf;
 import org.candour.casework.retention.RetentionView;
 
 /**
- * How it stands with keeping one record.
+ * The retention status of one record.
  *
  * @param against why it cannot be erased today
  */
@@ -24,7 +24,7 @@ public record RetentionBody(
     List<ReasonBody> against)
     implements JsonBody {
 
-  /** A case by its reference, a meeting of a body, or a person. */
+  /** A retained record: a case, a meeting or a person. */
   public record KeptBody(
       String title,
       Optional<String> reference,
@@ -54,7 +54,7 @@ public record RetentionBody(
     }
   }
 
-  /** What is past its time, and what is on hold. */
+  /** The records past their retention period and those on hold. */
   public record ListBody(boolean set, List<KeptBody> past, boolean more, List<KeptBody> held)
       implements JsonBody {
 

@@ -6,7 +6,10 @@ import java.util.function.Function;
 import org.candour.api.json.Form;
 import org.candour.casework.command.Command;
 
-/** The forms of a hold and of the erasure of a record, told apart by {@code do}. */
+/**
+ * Parses requests to place or lift a hold or to erase a record. The {@code do} field selects the
+ * command.
+ */
 public final class RetentionForms {
   private static final Map<String, Function<Form, Command.OnRetention>> FORMS =
       new TreeMap<>(
@@ -17,7 +20,7 @@ public final class RetentionForms {
 
   private RetentionForms() {}
 
-  /** The command in this form; faults go to the form. */
+  /** Parses the command. Validation errors are collected in the form. */
   public static Command.OnRetention read(Form form) {
     return form.oneOf("do", FORMS, RetentionForms::nothing).apply(form);
   }
@@ -27,7 +30,7 @@ public final class RetentionForms {
     return new Command.EraseRecord();
   }
 
-  /** Stands in where {@code do} is at fault, so that the form is refused for that alone. */
+  /** Returns a placeholder when {@code do} is invalid, so that only that error is reported. */
   private static Command.OnRetention nothing(Form form) {
     form.anythingGoes();
     return new Command.PlaceHold("");

@@ -26,7 +26,7 @@ import org.candour.casework.retention.RecordOf;
 import org.candour.edge.AtMost;
 import org.jspecify.annotations.Nullable;
 
-/** How long records are kept, for the business unit. */
+/** REST endpoint with which the business unit manages record retention. */
 @Path("partnerships/{partnership}/retention")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -34,7 +34,7 @@ public class RetentionResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
 
-  /** A reason is a narrative. */
+  /** Body size limit in bytes, enough for a narrative reason. */
   private static final int NARRATIVE = 128 * 1024;
 
   @Inject ApiCallers callers;
@@ -43,7 +43,7 @@ public class RetentionResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** What is past its time, and what is on hold. */
+  /** Lists the records past their retention period and those on hold. */
   @GET
   public RetentionBody.ListBody list() {
     return casework
@@ -53,14 +53,14 @@ public class RetentionResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** Of one case. */
+  /** Returns a case's retention status. */
   @GET
   @Path(CASE)
   public RetentionBody ofCase(@PathParam("reference") String reference) {
     return view(new RecordOf.Case(reference));
   }
 
-  /** Put it on hold, lift that, or erase it. */
+  /** Places or lifts a hold on a meeting, or erases it. */
   @POST
   @Path(CASE + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -70,7 +70,7 @@ public class RetentionResource {
     return act(new RecordOf.Case(reference), form, headers);
   }
 
-  /** Of one meeting. */
+  /** Returns a meeting's retention status. */
   @GET
   @Path(MEETING)
   public RetentionBody ofMeeting(
@@ -78,7 +78,7 @@ public class RetentionResource {
     return view(new RecordOf.Meeting(body, meeting));
   }
 
-  /** Put it on hold, lift that, or erase it. */
+  /** Places or lifts a hold on a meeting, or erases it. */
   @POST
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -92,7 +92,8 @@ public class RetentionResource {
   }
 
   /**
-   * Of one person. What the sign-in calls somebody may hold any sign, so it is no part of a path.
+   * Returns a person's retention status. The ID is a query parameter because an OIDC subject may
+   * contain any character.
    */
   @GET
   @Path("people")
@@ -100,7 +101,7 @@ public class RetentionResource {
     return view(person(person));
   }
 
-  /** Put them on hold, lift that, or erase what is known of them. */
+  /** Places or lifts a hold on a person, or erases their personal data. */
   @POST
   @Path("people/entries")
   @Consumes(MediaType.APPLICATION_JSON)

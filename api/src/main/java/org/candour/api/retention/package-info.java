@@ -1,6 +1,6 @@
 /**
- * What is past its time, holds, and the erasure of a whole record. Imports edge, json, problem and
- * casework.
+ * REST endpoints for retention: expired records, holds and erasure of whole records. May depend on
+ * the API's shared request, JSON and error handling, and on application services.
  */
 @NullMarked
 package org.candour.api.retention;

@@ -9,14 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.api.json.JsonBody;
 
-/** When agencies last got a mail about what a case asks of them. */
+/** When each agency was last emailed about a request in a case. */
 public record AgencyMailsBody(List<LastMail> mails) implements JsonBody {
   private static final Pattern OF_AGENCY = Pattern.compile("([^/]+)/([^/]+)/agency:([^/]+)");
 
-  /** The last one to one agency about one step. */
+  /** The most recent email to one agency about one step. */
   public record LastMail(String review, String step, String agency, Instant last) {}
 
-  /** Of all that was told, by its code, what an agency owes. */
+  /**
+   * Selects the notifications about agency obligations from all notification times, which are keyed
+   * by code.
+   */
   static AgencyMailsBody of(Map<String, Instant> told) {
     List<LastMail> mails = new ArrayList<>();
     for (Map.Entry<String, Instant> one : new TreeMap<>(told).entrySet()) {

@@ -12,7 +12,7 @@ import org.candour.api.problem.Stopped;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Who;
 
-/** When each agency last got a mail about what a case asks of it. */
+/** REST endpoint showing when each agency was last emailed about a request in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/agency-mails")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -20,7 +20,10 @@ public class AgencyMailsResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** For the business unit. To others an empty list would say that no mail has gone. */
+  /**
+   * Available to the business unit. Other callers get 404, because an empty list would imply that
+   * nothing was sent.
+   */
   @GET
   public AgencyMailsBody list(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {

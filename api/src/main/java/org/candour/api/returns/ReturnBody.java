@@ -41,14 +41,14 @@ public record ReturnBody(
     Optional<WordBody> word)
     implements JsonBody {
 
-  /** Somebody who can be asked to agree. */
+  /** A colleague who can be asked to approve the return. */
   public record ColleagueBody(String person, String name) {}
 
   /**
-   * Who was asked to agree.
+   * An approval request.
    *
-   * @param theirs whether it is the caller
-   * @param handedBack what they said when they handed it back; absent: it waits for them
+   * @param theirs whether the caller is the approver
+   * @param handedBack the approver's comment on handing it back; absent while it is pending
    */
   public record WordBody(
       String writer,
@@ -58,22 +58,22 @@ public record ReturnBody(
       Optional<String> answer,
       Optional<String> handedBack) {}
 
-  /** One way to answer. */
+  /** A possible answer. */
   public record AnswerBody(String id, String label) {}
 
   /**
-   * An answer that is saved.
+   * A saved draft answer.
    *
-   * @param by who wrote it last
-   * @param seen how often it has been written, to be sent back with what replaces it
+   * @param by its last editor
+   * @param seen its revision number, sent back with any replacement (optimistic locking)
    */
   public record SavedBody(String id, Value value, String by, Instant at, int seen) {}
 
   /**
-   * What was sent.
+   * The submitted return.
    *
-   * @param place its entry
-   * @param read when those who decide read it first; absent: it may be taken back
+   * @param place the sequence number of its journal entry
+   * @param read when a decision-maker first read it; absent while it can still be withdrawn
    */
   public record SentBody(long place, String by, When when, String answer, Optional<Instant> read) {}
 

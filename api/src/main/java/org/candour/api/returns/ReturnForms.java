@@ -12,9 +12,9 @@ import org.candour.casework.command.Command;
 import org.candour.casework.returns.ReturnAt;
 import org.candour.framework.Framework;
 
-/** The forms of what an agency does with its return, told apart by {@code do}. */
+/** Parses requests for an agency's return commands. The {@code do} field selects the command. */
 public final class ReturnForms {
-  /** What is asked of a form, for one return under one framework. */
+  /** The return and framework that a request applies to. */
   private record For(ReturnAt at, Framework framework) {}
 
   private static final Map<String, BiFunction<Form, For, Command.OnReturn>> FORMS =
@@ -28,12 +28,12 @@ public final class ReturnForms {
 
   private ReturnForms() {}
 
-  /** The names that {@code do} may have. */
+  /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
     return FORMS.keySet();
   }
 
-  /** The command in this form; faults go to the form. */
+  /** Parses the command. Validation errors are collected in the form. */
   static Command.OnReturn read(Form form, ReturnAt at, Framework framework) {
     return form.oneOf("do", FORMS, ReturnForms::nothing).apply(form, new For(at, framework));
   }

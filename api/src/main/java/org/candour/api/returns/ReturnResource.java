@@ -26,12 +26,12 @@ import org.candour.casework.returns.ReturnAt;
 import org.candour.casework.returns.ReturnView;
 import org.candour.edge.AtMost;
 
-/** The return of an agency in one step, for the people of that agency. */
+/** REST endpoint for an agency's return in one step, available to that agency's staff. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReturnResource {
-  /** A chronology may have thousands of entries. */
+  /** Body size limit in bytes. A chronology may have thousands of entries. */
   private static final int WHOLE = 4 * 1024 * 1024;
 
   @Inject ApiCallers callers;
@@ -52,13 +52,13 @@ public class ReturnResource {
   @PathParam("agency")
   String agency = "";
 
-  /** As it stands, saved or sent. */
+  /** Returns the current draft or submitted return. */
   @GET
   public ReturnBody read() {
     return ReturnBody.of(now(callers.in(partnership)));
   }
 
-  /** Save, send or take it back: {@code do} says which. */
+  /** Executes the command selected by {@code do}, such as save, send or withdraw. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @AtMost(WHOLE)
@@ -79,7 +79,7 @@ public class ReturnResource {
         .orElseThrow(Stopped::notFound);
   }
 
-  /** The same with the return as it stands after it. */
+  /** Converts the outcome to one carrying the return's current state. */
   private Outcome<ReturnView> seen(Who who, Outcome<ReturnAt> outcome) {
     if (outcome instanceof Outcome.Done<ReturnAt>) {
       return new Outcome.Done<>(now(who));

@@ -1,4 +1,4 @@
-/** What an agency answers when it is asked in a case. */
+/** REST endpoints for returns: agencies' responses to requests in a case. */
 @NullMarked
 package org.candour.api.returns;
 

@@ -9,18 +9,18 @@ import org.candour.operating.sandbox.SandboxState;
 import org.candour.tenancy.PersonId;
 
 /**
- * A sandbox as it is answered.
+ * The state of a sandbox.
  *
- * @param sandbox its id: a partnership to ask for as any other
- * @param now by its clock
- * @param plays whom the caller plays there
- * @param people whom they may play
+ * @param sandbox its ID, used in URLs like any partnership ID
+ * @param now the time on its clock
+ * @param plays the person the caller is impersonating
+ * @param people the people available to impersonate
  */
 public record SandboxBody(
     String sandbox, Instant now, TextBody goesBy, Optional<String> plays, List<PartBody> people)
     implements JsonBody {
 
-  /** The text that it goes by: a version, or a draft of one. */
+  /** The policy text that the sandbox uses: a version or a draft. */
   public record TextBody(
       String says,
       Optional<Integer> version,
@@ -38,7 +38,7 @@ public record SandboxBody(
     }
   }
 
-  /** One of its invented people. */
+  /** A demo person in the sandbox. */
   public record PartBody(String person, String name) {}
 
   static SandboxBody of(SandboxState state) {

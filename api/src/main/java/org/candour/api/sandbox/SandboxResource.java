@@ -31,8 +31,8 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * The sandbox of a partnership, with the same rules as on its pages. What is done in it is asked
- * for as in any other partnership, by its id.
+ * REST endpoint for managing a partnership's sandbox, under the same rules as the pages. Work
+ * inside the sandbox uses the normal endpoints with the sandbox's ID.
  */
 @Path("partnerships/{partnership}/sandbox")
 @Produces(MediaType.APPLICATION_JSON)
@@ -46,13 +46,13 @@ public class SandboxResource {
   @PathParam("partnership")
   String partnership = "";
 
-  /** The one that is open, as the caller finds it. */
+  /** Returns the open sandbox as the caller sees it. */
   @GET
   public SandboxBody show() {
     return SandboxBody.of(open());
   }
 
-  /** Open a new one, by the newest save of a draft or else by the policy in force. */
+  /** Opens a new sandbox using a draft's latest revision or, by default, the policy in force. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Paced(Pace.REFERRAL)
@@ -65,7 +65,7 @@ public class SandboxResource {
     return Settled.plainly(begun, Response.Status.CREATED, sandbox -> show());
   }
 
-  /** Close it: nobody enters it any more. */
+  /** Closes the sandbox to all users. */
   @POST
   @Path("closing")
   public Closed close() {
@@ -75,7 +75,7 @@ public class SandboxResource {
     return new Closed(true);
   }
 
-  /** Put its clock forward. */
+  /** Advances the sandbox's clock. */
   @POST
   @Path("clock")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -92,7 +92,7 @@ public class SandboxResource {
     return show();
   }
 
-  /** Play another of its people from now on. */
+  /** Changes the person the caller is impersonating. */
   @POST
   @Path("part")
   @Consumes(MediaType.APPLICATION_JSON)
@@ -110,7 +110,7 @@ public class SandboxResource {
         .toMend("Choose from its “people”.");
   }
 
-  /** It was open until now. */
+  /** Confirms that the sandbox was closed. */
   public record Closed(boolean closed) implements JsonBody {}
 
   private SandboxState open() {

@@ -1,5 +1,6 @@
 /**
- * The place where a partnership tries its policy. Imports edge, json, problem and the operating.
+ * REST endpoints for the sandbox in which a partnership tries out its policy. May depend on the
+ * API's shared request, JSON and error handling, and on tenant administration.
  */
 @NullMarked
 package org.candour.api.sandbox;

@@ -17,7 +17,7 @@ import org.candour.scrutiny.Scrutiny;
 import org.candour.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
-/** Partnerships side by side. */
+/** REST endpoint comparing statistics across partnerships. */
 @Path("scrutiny")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -26,7 +26,7 @@ public class ComparisonResource {
   @Inject Scrutiny scrutiny;
   @Inject InstantSource clock;
 
-  /** Only for somebody whom a partnership has appointed to scrutinise. */
+  /** Available only to users whom a partnership has appointed as scrutineer. */
   @GET
   @Paced(Pace.COMPARISON)
   public ScrutinyBody compare(

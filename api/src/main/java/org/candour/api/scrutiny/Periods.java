@@ -8,11 +8,11 @@ import org.candour.casework.command.Period;
 import org.candour.time.Civil;
 import org.jspecify.annotations.Nullable;
 
-/** Which days are asked for. */
+/** Parses a reporting period from the {@code from} and {@code to} query parameters. */
 public final class Periods {
   private Periods() {}
 
-  /** The last twelve months, unless days are given. */
+  /** Defaults to the last twelve months. */
   public static Period of(@Nullable String from, @Nullable String to, Instant now) {
     LocalDate last = Params.day("to", to).orElseGet(() -> Civil.dayOf(now));
     LocalDate first = Params.day("from", from).orElseGet(() -> Period.yearTo(last).from());

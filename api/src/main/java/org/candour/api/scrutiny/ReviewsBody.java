@@ -11,7 +11,7 @@ import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
 import org.candour.scrutiny.Concern;
 
-/** The reviews of one partnership behind the figures, one by one. */
+/** The individual reviews behind a partnership's statistics. */
 public record ReviewsBody(LocalDate from, LocalDate to, List<Review> reviews) implements JsonBody {
 
   static ReviewsBody of(LocalDate from, LocalDate to, List<ReviewFigures> all) {
@@ -19,10 +19,10 @@ public record ReviewsBody(LocalDate from, LocalDate to, List<Review> reviews) im
   }
 
   /**
-   * One review.
+   * A review's statistics.
    *
-   * @param days calendar days from the referral to each stage it reached
-   * @param concerns how often each concern is found in it; what is not found is left out
+   * @param days calendar days from referral to each stage reached
+   * @param concerns the count of each concern found; zero counts are omitted
    */
   public record Review(
       String reference,

@@ -17,7 +17,7 @@ import org.candour.edge.Paced;
 import org.candour.scrutiny.Scrutiny;
 import org.jspecify.annotations.Nullable;
 
-/** The reviews behind the figures of one partnership. */
+/** REST endpoint for the individual reviews behind a partnership's statistics. */
 @Path("partnerships/{partnership}/scrutiny")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -26,7 +26,7 @@ public class ReviewsResource {
   @Inject Scrutiny scrutiny;
   @Inject InstantSource clock;
 
-  /** For who scrutinises or runs the partnership. */
+  /** Available to users who scrutinise or administer the partnership. */
   @GET
   @Paced(Pace.COMPARISON)
   public ReviewsBody reviews(

@@ -8,12 +8,12 @@ import org.candour.api.json.JsonBody;
 import org.candour.casework.scrutiny.SampleView;
 
 /**
- * A sample that was drawn for an audit, with what drawing it again finds.
+ * An audit sample, with the result of repeating the draw.
  *
- * <p>Where a conflict of interest closes a case to the caller that may be behind them, its figures
- * are absent, and the cases are those of them that open.
+ * <p>If a conflict of interest excludes the caller from a case that may be counted in it, the
+ * figures are omitted and only accessible cases are listed.
  *
- * @param drawn how many cases were drawn
+ * @param drawn the number of cases drawn
  */
 public record SampleBody(
     Row sample,
@@ -32,10 +32,10 @@ public record SampleBody(
         view.repeated().map(Again::of));
   }
 
-  /** Samples, the newest first. */
+  /** Samples, newest first. */
   public record All(List<Row> samples) implements JsonBody {}
 
-  /** How a sample was drawn. */
+  /** The parameters with which a sample was drawn. */
   public record Row(
       long place,
       String by,
@@ -62,7 +62,7 @@ public record SampleBody(
     }
   }
 
-  /** One drawn case. */
+  /** A case in the sample. */
   public record Case(
       String reference,
       String number,
@@ -75,7 +75,7 @@ public record SampleBody(
     }
   }
 
-  /** What drawing it again finds. */
+  /** The result of repeating the draw. */
   public record Again(boolean same, int population, int added, int gone) {
     static Again of(SampleView.Repeated its) {
       return new Again(its.same(), its.population(), its.added(), its.gone());

@@ -25,7 +25,10 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.candour.engine.scrutiny.SamplingFrame;
 
-/** Samples of a partnership's cases for audits, for who scrutinises or runs it. */
+/**
+ * REST endpoint for audit samples of a partnership's cases, available to users who scrutinise or
+ * administer it.
+ */
 @Path("partnerships/{partnership}/scrutiny/samples")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -33,7 +36,7 @@ public class SamplesResource {
   @Inject ApiCallers callers;
   @Inject Casework casework;
 
-  /** What was drawn, the newest first. */
+  /** Lists the samples, newest first. */
   @GET
   public SampleBody.All list(@PathParam("partnership") String partnership) {
     return new SampleBody.All(
@@ -42,7 +45,10 @@ public class SamplesResource {
             .toList());
   }
 
-  /** Draw one, as the scrutineer. It is drawn now: it takes no terms. */
+  /**
+   * Draws a sample, as the scrutineer. It is recorded as happening now and accepts no command
+   * options in the body.
+   */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Paced(Pace.COMPARISON)
@@ -65,7 +71,7 @@ public class SamplesResource {
         SampleBody::of);
   }
 
-  /** One, with what drawing it again finds. */
+  /** Returns a sample with the result of repeating the draw. */
   @GET
   @Path("{place}")
   @Paced(Pace.COMPARISON)

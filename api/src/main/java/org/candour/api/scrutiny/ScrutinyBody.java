@@ -12,14 +12,20 @@ import org.candour.scrutiny.Compared;
 import org.candour.scrutiny.Concern;
 import org.candour.scrutiny.Figure;
 
-/** Partnerships side by side, by shared kinds of review and stages; small numbers withheld. */
+/**
+ * Statistics compared across partnerships by common review type and stage, with small numbers
+ * suppressed.
+ */
 public record ScrutinyBody(LocalDate from, LocalDate to, List<Row> rows) implements JsonBody {
 
   static ScrutinyBody of(LocalDate from, LocalDate to, List<Compared> all) {
     return new ScrutinyBody(from, to, all.stream().map(Row::of).toList());
   }
 
-  /** A number: its value, or that it, or what it leaves of the whole, is fewer than so many. */
+  /**
+   * A number, or the threshold if it is suppressed because it, or its remainder of the total, is
+   * too small.
+   */
   public record Shown(Optional<Long> value, Optional<Integer> fewerThan) {
     static Shown of(Figure figure) {
       return figure.value().isPresent()
@@ -28,10 +34,10 @@ public record ScrutinyBody(LocalDate from, LocalDate to, List<Row> rows) impleme
     }
   }
 
-  /** Calendar days from the referral to a stage. */
+  /** Calendar days from referral to a stage. */
   public record Days(Shown reached, Shown median, Shown fourInFive) {}
 
-  /** One kind of review in one partnership. */
+  /** The statistics for one review type in one partnership. */
   public record Row(
       String partnership,
       String name,

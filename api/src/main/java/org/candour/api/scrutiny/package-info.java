@@ -1,4 +1,4 @@
-/** What a scrutineer compares and finds, as JSON. */
+/** REST endpoints for scrutiny: comparisons, review statistics and audit samples. */
 @NullMarked
 package org.candour.api.scrutiny;
 

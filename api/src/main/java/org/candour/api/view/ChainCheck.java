@@ -1,8 +1,7 @@
 package org.candour.api.view;
 
-/** Whether the hashes of a journal hold over the stored bytes, and what that means. */
+/** Whether a journal's hash chain matches the stored bytes, with an explanation. */
 public record ChainCheck(boolean holds, String says) {
-  /** What was found, in words. */
   public static ChainCheck of(boolean holds) {
     return new ChainCheck(
         holds,

@@ -9,14 +9,14 @@ import org.candour.engine.progress.Due;
 import org.candour.time.Civil;
 
 /**
- * One thing that is due.
+ * An obligation and its deadline.
  *
- * @param says the whole in words, also when there is no date yet
- * @param day the last day on which it is in time
- * @param dueBefore the first instant that is too late
- * @param opens for a window, how its beginning was counted: not sooner than this
- * @param anchorPlace the entry it is counted from, 0 for none
- * @param nobody that there is nobody to do it, in words
+ * @param says a summary as text, given even if there is no date yet
+ * @param day the due date, inclusive
+ * @param dueBefore the exclusive deadline
+ * @param opens for a time window, the calculation of its earliest date
+ * @param anchorPlace the sequence number of the entry it is counted from, or 0 if none
+ * @param nobody a message, if no user is available to do it
  */
 public record DueBody(
     String review,
@@ -35,10 +35,9 @@ public record DueBody(
     Optional<LocalDate> extendedFrom,
     Optional<String> nobody) {
 
-  /** Who owes it: a code for filters, and the name. */
+  /** The responsible party: a code for filtering and a display name. */
   public record Owes(String code, String name) {}
 
-  /** The due as it is answered. */
   public static DueBody of(Due due) {
     return new DueBody(
         due.review(),
@@ -65,7 +64,6 @@ public record DueBody(
         .orElse("");
   }
 
-  /** Every due, in the order given. */
   public static List<DueBody> all(List<Due> due) {
     return due.stream().map(DueBody::of).toList();
   }

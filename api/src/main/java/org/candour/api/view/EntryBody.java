@@ -15,11 +15,11 @@ import org.candour.journal.Mark;
 import org.candour.time.When;
 
 /**
- * One entry of a journal with its verdict.
+ * A journal entry with its verdict.
  *
- * @param kind what happened, such as {@code step-done}
- * @param what the parts of it, by id
- * @param hash of this entry, over the hash before it and the bytes as stored, in hex
+ * @param kind the event type, such as {@code step-done}
+ * @param what the event's fields by name
+ * @param hash the hex hash of the previous hash and this entry's stored bytes
  */
 public record EntryBody(
     long place,
@@ -37,13 +37,13 @@ public record EntryBody(
     Optional<String> previous,
     Optional<String> hash) {
 
-  /** Who recorded it, and in what capacity. */
+  /** Who recorded the entry, and in what capacity. */
   public record By(String person, Optional<String> name, String capacity) {}
 
-  /** What the one judgement left on it. */
+  /** A flag set when the entry was validated. */
   public record MarkBody(Mark.Kind kind, Optional<String> rule, String says) {}
 
-  /** The entry as it is answered, with the hash before it and its own. */
+  /** Creates the response, with the previous entry's hash and this entry's own. */
   public static EntryBody of(
       Entry entry, Map<String, String> names, Optional<String> previous, Optional<String> hash) {
     String person = entry.stamp().by().person().value();
@@ -73,8 +73,8 @@ public record EntryBody(
   }
 
   /**
-   * The journal's vocabulary is its own: what it names is answered under the same name. What is
-   * withheld of a sample is left out, since what stands in its place is not so.
+   * Exposes the event's record components under their own names. The figures of a withheld sample
+   * are omitted, because they hold placeholders.
    */
   private static Map<String, Object> parts(Happening what) {
     Map<String, Object> parts = new LinkedHashMap<>();

@@ -6,13 +6,13 @@ import org.candour.api.json.Form;
 import org.candour.casework.command.Command;
 
 /**
- * The form in which personal values of any journal are asked to be erased. It cannot be undone, so
- * that it is meant has to be said.
+ * Parses a request to erase personal data from any journal. Erasure is irreversible, so the request
+ * must confirm it explicitly.
  */
 public final class Erasures {
   private Erasures() {}
 
-  /** The command in this form; faults go to the form. */
+  /** Parses the command. Validation errors are collected in the form. */
   public static Command.Erase read(Form form) {
     List<Command.Erase.Answer> values =
         form.forms(

@@ -9,26 +9,26 @@ import org.candour.api.json.Answers;
 import org.candour.form.Field;
 import org.candour.framework.Framework;
 
-/** The fields that answers to a framework may name. */
+/** Creates answer parsers for the different sets of fields in a framework. */
 public final class FieldsOf {
   private FieldsOf() {}
 
-  /** The facts of a case. */
+  /** For the facts of a case. */
   public static Answers facts(Framework framework) {
     return collect(framework.facts().values().stream());
   }
 
-  /** What may be asked of whoever is to be appointed. */
+  /** For the questions asked when a person is appointed. */
   public static Answers appointments(Framework framework) {
     return collect(framework.appointmentAsks().values().stream());
   }
 
-  /** Every question of every review and of the case itself. */
+  /** For the questions of all reviews and of the case itself. */
   public static Answers asks(Framework framework) {
     return collect(framework.questions().stream());
   }
 
-  /** Facts and questions: what a correction may name. */
+  /** For both facts and questions, either of which a correction may name. */
   public static Answers all(Framework framework) {
     return collect(
         Stream.concat(framework.facts().values().stream(), framework.questions().stream()));

@@ -4,9 +4,8 @@ import java.util.List;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Finding;
 
-/** What a test came to, limb by limb. */
+/** The result of a criteria test, with its sub-conditions. */
 public record FindingBody(String says, Answer answer, List<FindingBody> parts) {
-  /** The finding as it is answered. */
   public static FindingBody of(Finding finding) {
     return new FindingBody(
         finding.says(), finding.answer(), finding.parts().stream().map(FindingBody::of).toList());

@@ -9,13 +9,13 @@ import org.candour.time.Reckoning;
 import org.candour.time.When;
 
 /**
- * How a date was counted, in words and as data.
+ * How a deadline was calculated, as text and as structured data.
  *
- * @param from what it was counted from
- * @param limit how much was counted, in words
+ * @param from the starting point
+ * @param limit the time limit, as text
  * @param tooLateFrom the first instant that is late
- * @param provisional bank holidays were not yet published so far ahead
- * @param assumed the hour is not known, so hours count from the start of the day
+ * @param provisional whether it extends beyond the published bank holidays
+ * @param assumed whether hours were counted from the start of the day because the time is unknown
  */
 public record ReckoningBody(
     String words,
@@ -31,10 +31,9 @@ public record ReckoningBody(
   /** A weekday that was not counted. */
   public record Skipped(LocalDate day, String why) {}
 
-  /** The calendar that was counted by. */
+  /** The calendar used for the calculation. */
   public record Calendar(String name, int version) {}
 
-  /** The reckoning as it is answered. */
   public static ReckoningBody of(Reckoning counted) {
     return new ReckoningBody(
         counted.words(),

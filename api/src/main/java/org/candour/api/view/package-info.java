@@ -1,6 +1,6 @@
 /**
- * What several parts of the interface answer: records that follow the engine's answers, field by
- * field. May import the platform core, {@code api.json} and {@code api.problem}.
+ * Response records shared by several API endpoints, mirroring the engine's results field by field.
+ * May depend on the platform core and on the API's JSON and error handling.
  */
 @NullMarked
 package org.candour.api.view;

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("An answer is compressed")
+@DisplayName("A response is compressed")
 class GzipTest {
   @ParameterizedTest
   @ValueSource(strings = {"gzip", "GZip", "br, gzip, deflate", "gzip;q=1.0", "br,gzip ; q=0.001"})

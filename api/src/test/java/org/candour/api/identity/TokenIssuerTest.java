@@ -17,7 +17,7 @@ import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A token of the demonstration")
+@DisplayName("A demo token")
 class TokenIssuerTest {
   private static final Instant NOW = Instant.parse("2026-01-14T09:15:00Z");
 

@@ -17,7 +17,7 @@ import org.candour.time.On;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An answer for each of several")
+@DisplayName("An answer to a repeating group")
 class AnswersTest {
   private static final Field HOUSEHOLD =
       new Field(

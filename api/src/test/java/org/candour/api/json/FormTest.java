@@ -162,7 +162,7 @@ class FormTest {
   }
 
   @Nested
-  @DisplayName("Answers go by the fields of the framework")
+  @DisplayName("Answers are parsed by the fields of the framework")
   class AnswersByField {
     private final Answers known =
         new Answers(

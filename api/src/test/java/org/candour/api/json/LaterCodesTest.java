@@ -15,7 +15,7 @@ import org.candour.api.json.LaterCodes.Later;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A code that came later")
+@DisplayName("A code added in a later API version")
 class LaterCodesTest {
   private static final LocalDate SPRING = LocalDate.of(2027, 3, 1);
   private static final LocalDate SUMMER = LocalDate.of(2027, 6, 1);
@@ -56,7 +56,7 @@ class LaterCodesTest {
     assertEquals("{\"state\":\"open\",\"kind\":\"step-done\"}", written());
   }
 
-  /** An answer as the service writes it. */
+  /** Serialises a response as the service does. */
   private static String written(String... description) throws IOException {
     MultivaluedMap<String, Object> headers = new MultivaluedHashMap<>();
     headers.addAll(LaterCodes.HEADER, (Object[]) description);

@@ -14,20 +14,20 @@ import org.candour.casework.secret.PartnershipKeys;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Where programs may be told, by the setting {@code candour.callbacks.inside}, and by what their
- * addresses and secrets are sealed: keys of the same secret as attached files.
+ * Produces the SSRF guard for webhooks, with the allow list in {@code candour.callbacks.inside},
+ * and the keys that encrypt webhook URLs and secrets, derived from the same secret as the file
+ * keys.
  */
 @ApplicationScoped
 public class CallbackConfig {
   private final Config config;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected CallbackConfig() {
     this.config = null;
   }
 
-  /** By these settings. */
   @Inject
   public CallbackConfig(Config config) {
     this.config = config;
@@ -39,7 +39,7 @@ public class CallbackConfig {
     return network(config.getOptionalValue("candour.callbacks.inside", String.class).orElse(""));
   }
 
-  /** With these hosts allowed, which have commas between them. */
+  /** Creates a guard that allows these comma-separated hosts. */
   static OwnNetwork network(String allowed) {
     Set<String> hosts =
         Arrays.stream(allowed.split(",", -1))

@@ -15,8 +15,8 @@ import org.candour.deploy.start.JobRounds;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Tells other programs what waits for them, on one node at a time. It does nothing where it is not
- * set by which address this service is reached: each message has a link.
+ * Background job that delivers queued webhooks, on one node at a time. Disabled unless the public
+ * URL is configured, because every payload contains a link.
  */
 @ApplicationScoped
 public class CallbackJob {
@@ -30,7 +30,7 @@ public class CallbackJob {
   private final Optional<URI> service;
   private final JobRounds rounds;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected CallbackJob() {
     this.outgoing = null;
@@ -39,7 +39,6 @@ public class CallbackJob {
     this.rounds = null;
   }
 
-  /** By these settings. */
   @Inject
   public CallbackJob(
       OutgoingChanges outgoing, OwnNetwork network, Config config, JobRounds rounds) {

@@ -20,12 +20,12 @@ import javax.net.ssl.SSLSocketFactory;
 import org.candour.casework.callbacks.OwnNetwork;
 
 /**
- * One POST to another program. Java's own clients look up the name of a host by themselves, so that
- * it could lead elsewhere than where it led when it was looked at. Here the address that was looked
- * at is the one that is connected to. Of the answer the status alone is read, and nothing is
- * followed.
+ * A minimal HTTP client that posts a webhook.
  *
- * @param patience how long all of it may take
+ * <p>Connects to the IP address that passed the SSRF check. The JDK clients resolve the host again,
+ * which allows DNS rebinding. Reads only the response status and follows no redirects.
+ *
+ * @param patience the overall timeout
  */
 record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patience) {
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})( .*)?");
@@ -34,7 +34,7 @@ record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patien
   private static final int HTTPS = 443;
   private static final int HTTP = 80;
 
-  /** The host leads into the service's own network. Nothing was sent. */
+  /** Thrown, before anything is sent, when the host resolves to a private address. */
   static final class Inside extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -44,10 +44,10 @@ record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patien
   }
 
   /**
-   * Sends it, and answers with the status.
+   * Sends the request and returns the response status.
    *
-   * @throws Inside when it may not go there
-   * @throws IOException when there was no answer
+   * @throws Inside if the SSRF check rejects the host
+   * @throws IOException if no response was received
    */
   int post(URI to, Map<String, String> headers, String body) throws IOException {
     long until = System.nanoTime() + patience.toNanos();
@@ -92,7 +92,7 @@ record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patien
     throw away;
   }
 
-  /** The certificate has to be of the host that the callback names. */
+  /** Starts TLS and verifies the certificate against the webhook's host name. */
   private Socket encrypted(Socket plain, URI to, long until) throws IOException {
     plain.setSoTimeout(left(until));
     SSLSocket socket = (SSLSocket) tls.createSocket(plain, to.getHost(), port(to), true);
@@ -121,7 +121,7 @@ record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patien
     return head.append("\r\n").toString();
   }
 
-  /** Answers that announce another are passed over. */
+  /** Reads the final status, skipping interim 1xx responses. */
   private static int status(Socket socket, long until) throws IOException {
     while (true) {
       Matcher status = STATUS.matcher(line(socket, until));
@@ -133,7 +133,7 @@ record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patien
         return code;
       }
       while (!line(socket, until).isEmpty()) {
-        // what it says of itself
+        // discard the interim response's headers
       }
     }
   }
@@ -155,7 +155,10 @@ record CallbackRequest(OwnNetwork network, SSLSocketFactory tls, Duration patien
     throw new IOException("a line without an end");
   }
 
-  /** Milliseconds, so that whoever answers byte by byte holds nobody up. */
+  /**
+   * Returns the milliseconds until the overall deadline, so that a server that responds byte by
+   * byte cannot stall delivery.
+   */
   private static int left(long until) throws SocketTimeoutException {
     long left = Duration.ofNanos(until - System.nanoTime()).toMillis();
     if (left <= 0) {

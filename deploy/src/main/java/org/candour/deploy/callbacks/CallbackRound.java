@@ -13,16 +13,19 @@ import org.candour.casework.callbacks.WrittenChange;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * One round of telling programs what waits for them.
+ * One run of the webhook delivery job.
  *
- * @param service where this service is reached
+ * @param service the public URL of this service
  */
 record CallbackRound(OutgoingChanges outgoing, CallbackRequest request, URI service) {
   private static final Logger LOG = Logger.getLogger(CallbackRound.class.getName());
   private static final int TAKEN = 200;
   private static final int NOT_TAKEN = 300;
 
-  /** So many in a round, so that a partnership with many does not hold up the others. */
+  /**
+   * The limit on deliveries per partnership per run, so that a large backlog does not delay the
+   * others.
+   */
   private static final int MOST = 200;
 
   void tell(List<PartnershipId> partnerships) {
@@ -55,7 +58,7 @@ record CallbackRound(OutgoingChanges outgoing, CallbackRequest request, URI serv
     } catch (CallbackRequest.Inside inside) {
       outgoing.failed(change, WhyNotTold.INSIDE);
     } catch (IOException away) {
-      // its text may hold the address, which may hold what lets somebody in there
+      // log only the class: the message may contain the URL, which may embed credentials
       LOG.log(Level.FINE, "a program was not reached: {0}", away.getClass().getName());
       outgoing.failed(change, WhyNotTold.AWAY);
     }

@@ -1,6 +1,6 @@
 /**
- * Inside the server: the job that tells other programs of changes, and how they are reached. May
- * import casework and start.
+ * Webhook delivery inside the application server: the background job and its HTTP client. May
+ * depend on application services and startup code.
  */
 @NullMarked
 package org.candour.deploy.callbacks;

@@ -9,9 +9,9 @@ import java.util.HexFormat;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * The two accounts and the schema, written as the statements that the server runs at each start
- * before it lets anyone in. Safe to run again; the passwords are new each time, so none is kept
- * anywhere longer than the server runs.
+ * The embedded database's owner and runtime accounts, and the SQL that creates them and the schema.
+ * The server runs it at each start before accepting connections. It is idempotent, and passwords
+ * are regenerated each time so that none is stored beyond the server's lifetime.
  */
 record Accounts(String ownerPassword, String runtimePassword) {
   private static final String SCHEMA = "candour";
@@ -26,7 +26,7 @@ record Accounts(String ownerPassword, String runtimePassword) {
     return unhurried(port, OWNER, ownerPassword);
   }
 
-  /** Whose statements may take as long as they need. */
+  /** Returns a login with no statement timeout. */
   static DatabaseLogin unhurried(int port, String name, String password) {
     return new DatabaseLogin(url(port) + "&sessionVariables=max_statement_time=0", name, password);
   }
@@ -35,7 +35,7 @@ record Accounts(String ownerPassword, String runtimePassword) {
     return new DatabaseLogin(url(port), RUNTIME, runtimePassword);
   }
 
-  /** Writes the statements to a file that only the person the service runs as may read. */
+  /** Writes the SQL to a file readable only by the service's operating system user. */
   Path writeTo(Path file) throws CannotStart {
     try {
       Files.deleteIfExists(file);
@@ -47,7 +47,10 @@ record Accounts(String ownerPassword, String runtimePassword) {
     }
   }
 
-  /** Removes the statements once the server has run them: nothing else keeps the passwords. */
+  /**
+   * Deletes the file once the server has run it, because it is the only stored copy of the
+   * passwords.
+   */
   static void remove(Path file) throws CannotStart {
     try {
       Files.delete(file);
@@ -56,7 +59,7 @@ record Accounts(String ownerPassword, String runtimePassword) {
     }
   }
 
-  // One statement a line: that is how the server reads such a file.
+  // The server's init file requires one statement per line.
   private String statements() {
     return String.join(
         "\n",

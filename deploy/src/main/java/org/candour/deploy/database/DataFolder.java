@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * The server's data. It is made under another name first, so that a half-made one is never taken
- * for a whole one.
+ * The embedded database's data directory. It is initialised under a temporary name and then
+ * renamed, so that an incomplete one is never used.
  */
 record DataFolder(Path path) {
 
@@ -41,7 +41,7 @@ record DataFolder(Path path) {
             "--force",
             "--skip-name-resolve",
             "--skip-test-db",
-            // root may come in by the local socket only, as the person the service runs as
+            // root can connect only over the local socket, as the service's operating system user
             "--auth-root-authentication-method=socket",
             "--auth-root-socket-user=" + System.getProperty("user.name"));
     int code = Programs.process(command, half).redirectOutput(log.toFile()).start().waitFor();

@@ -1,6 +1,6 @@
 package org.candour.deploy.database;
 
-/** How one user reaches the database: a JDBC address, a name and a password. Never printed. */
+/** A JDBC URL with a user name and password. {@code toString} omits the URL and password. */
 public record DatabaseLogin(String url, String user, String password) {
   @Override
   public String toString() {

@@ -13,15 +13,18 @@ import org.candour.deploy.settings.CannotStart;
 import org.candour.deploy.settings.Home;
 
 /**
- * The MariaDB server that the service starts for itself when no other database is named. It listens
- * on the loopback address only, at a port that is free at that moment, with passwords that are new
- * at every start. Data stays in the home's folder {@code database}.
+ * The MariaDB server that the service starts when no external database is configured. It listens on
+ * a free loopback port, with new passwords at every start, and stores its data under {@code
+ * database} in the data directory.
  *
- * <p>The owner may change the schema; the runtime user begins with no right at all, and is granted
- * table by table what it needs once the schema stands.
+ * <p>The owner account can change the schema. The runtime account starts with no privileges and
+ * receives per-table grants after migration.
  */
 public final class EmbeddedDatabase implements AutoCloseable {
-  /** A query of a client that has gone away runs on, so none may run longer than this. */
+  /**
+   * The server-side statement timeout, needed because a query keeps running after its client
+   * disconnects.
+   */
   static final Duration LONGEST_STATEMENT = Duration.ofSeconds(60);
 
   private static final Logger LOG = Logger.getLogger(EmbeddedDatabase.class.getName());
@@ -40,9 +43,9 @@ public final class EmbeddedDatabase implements AutoCloseable {
   }
 
   /**
-   * Starts the server whose programs are in {@code programs} on the data in {@code home}, and makes
-   * the data folder first if there is none. A server that an earlier, killed process left running
-   * on the same data is stopped first.
+   * Starts the server from the binaries in {@code programs} on the data in {@code home},
+   * initialising the data first if necessary. Any orphaned server still running on the same data is
+   * stopped beforehand.
    */
   public static EmbeddedDatabase start(Path programs, Home home) throws CannotStart {
     return start(programs, home, LONGEST_STATEMENT);
@@ -82,7 +85,10 @@ public final class EmbeddedDatabase implements AutoCloseable {
     var unused = process.process().onExit().thenRunAsync(this::startAgain, IN_A_WHILE);
   }
 
-  /** Nobody else would: at the same port and with the same passwords, until it is there. */
+  /**
+   * Restarts the server after an unexpected exit, with the same port and passwords, and retries
+   * until it is up.
+   */
   private synchronized void startAgain() {
     if (closed) {
       return;
@@ -96,17 +102,17 @@ public final class EmbeddedDatabase implements AutoCloseable {
     watch();
   }
 
-  /** The user that owns the schema; its statements may take as long as they need. */
+  /** Returns the schema owner's login, which has no statement timeout. */
   public DatabaseLogin owner() {
     return accounts.owner(options.port());
   }
 
-  /** The user the service works as. */
+  /** Returns the login that the application uses. */
   public DatabaseLogin runtime() {
     return accounts.runtime(options.port());
   }
 
-  /** Stops the server in good order; returns when it has gone. */
+  /** Stops the server gracefully and waits for it to exit. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * Who is running on the data. A process that is killed outright cannot stop its server: the server
- * stays, holds the data's lock, and would make the next start wait and fail.
+ * Records the process ID of the embedded database. If the service is killed, the orphaned server
+ * keeps the lock on the data and would make the next start fail.
  */
 record PidFile(Path file) {
   private static final long PATIENCE_SECONDS = 60;
@@ -30,8 +30,8 @@ record PidFile(Path file) {
   }
 
   /**
-   * Stops the server named here, but only if it is one, and on this data: numbers of processes are
-   * used again.
+   * Stops the recorded process, but only if it is a server on this data directory, because process
+   * IDs are reused.
    */
   void stopOrphan(Path data) throws CannotStart {
     Optional<ProcessHandle> orphan = named().filter(process -> servesFrom(process, data));

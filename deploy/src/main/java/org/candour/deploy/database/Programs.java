@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.deploy.settings.CannotStart;
 
-/**
- * The database server's programs, as they are laid beside the launcher. Nothing is written there.
- */
+/** The MariaDB binaries bundled beside the launcher, which are treated as read-only. */
 record Programs(Path folder) {
 
   static Programs in(Path folder) throws CannotStart {
@@ -29,8 +27,8 @@ record Programs(Path folder) {
   }
 
   /**
-   * A process of one of them. What it puts aside goes into a folder beside its data: in the folder
-   * that all share, a server that starts sweeps away what another one is using.
+   * Builds a process with its own temporary directory beside the data. In a shared one, a starting
+   * server would delete another server's files.
    */
   static ProcessBuilder process(List<String> command, Path data) throws IOException {
     Path aside = Files.createDirectories(data.resolveSibling("temporary"));
@@ -50,7 +48,7 @@ record Programs(Path folder) {
     command.addAll(List.of(options));
     command.add("--basedir=" + folder);
     if (System.getProperty("user.name").equals("root")) {
-      command.add("--user=root"); // the server refuses to run as root unless told so
+      command.add("--user=root"); // the server refuses to run as root without this option
     }
     return List.copyOf(command);
   }

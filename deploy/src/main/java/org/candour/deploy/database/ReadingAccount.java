@@ -10,14 +10,14 @@ import java.util.Set;
 import org.candour.deploy.settings.CannotStart;
 
 /**
- * An account that may read everything in the database of a running service, for as long as a backup
- * is made. Whoever the service runs as makes it by the local socket. One that was left because the
- * backup was cut off goes at the next backup or start.
+ * A temporary read-only account for backing up the embedded database while the service runs. It is
+ * created over the local socket as the service's operating system user. One left by an interrupted
+ * backup is dropped at the next backup or start.
  */
 public final class ReadingAccount implements AutoCloseable {
   private static final String NAME = "candour_backup";
 
-  /** The statement that takes it away. */
+  /** The SQL that drops the account. */
   static final String GONE = "DROP USER IF EXISTS " + NAME + "@'%';";
 
   private final Path programs;
@@ -43,7 +43,7 @@ public final class ReadingAccount implements AutoCloseable {
     this.login = Accounts.unhurried(Integer.parseInt(port), NAME, password);
   }
 
-  /** Makes it in the database of the service that runs on this home. */
+  /** Creates the account in the database of the service running on this data directory. */
   public static ReadingAccount make(Path programs, Path home) throws CannotStart {
     Path folder = home.toAbsolutePath().normalize().resolve("database");
     try {
@@ -62,7 +62,6 @@ public final class ReadingAccount implements AutoCloseable {
     }
   }
 
-  /** How it signs in. */
   public DatabaseLogin login() {
     return login;
   }
@@ -77,7 +76,8 @@ public final class ReadingAccount implements AutoCloseable {
                       "--skip-ssl",
                       "--batch",
                       "--skip-column-names",
-                      "--socket=server.sock", // below the data folder: a full path may be too long
+                      "--socket=server.sock", // relative to the data directory, because an absolute
+                                              // socket path may be too long
                       "--user=" + System.getProperty("user.name")))
               .directory(data.toFile())
               .redirectErrorStream(true)

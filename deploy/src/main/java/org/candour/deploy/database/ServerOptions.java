@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.candour.deploy.settings.CannotStart;
 
-/** How the server is started; each option that is not plain has its reason beside it. */
+/** The command-line options with which the embedded database is launched. */
 record ServerOptions(Programs programs, Path data, Path init, int port, Duration longestStatement) {
 
   ServerProcess launch(Path log, PidFile pid) throws CannotStart {
@@ -28,11 +28,10 @@ record ServerOptions(Programs programs, Path data, Path init, int port, Duration
         "--datadir=" + data,
         "--port=" + port,
         "--bind-address=127.0.0.1",
-        "--socket=server.sock", // below the data folder: a full path may be longer than sockets
-        // allow
+        "--socket=server.sock", // relative to the data directory, because an absolute path may
+                                // exceed the socket path limit
         "--init-file=" + init,
-        "--skip-ssl", // or each start makes a key pair first, for seconds; nothing leaves this
-        // computer
+        "--skip-ssl", // saves seconds of key generation at each start; traffic stays on loopback
         "--max-statement-time=" + longestStatement.toSeconds(),
         "--character-set-server=utf8mb4",
         "--default-time-zone=+00:00",

@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.candour.deploy.settings.CannotStart;
 
-/** A server that this process started. */
+/** A database server process started by this service. */
 record ServerProcess(Process process, PidFile pid, Path log) {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Notes who it is, so that a later start can stop it; without the note it is stopped now. */
+  /**
+   * Writes the PID file so that a later start can stop an orphan. Stops the server if that fails.
+   */
   void remember() throws IOException {
     try {
       pid.write(process);
@@ -24,7 +26,10 @@ record ServerProcess(Process process, PidFile pid, Path log) {
     }
   }
 
-  /** Waits for the server's greeting: it is sent only once the accounts' statements have run. */
+  /**
+   * Waits for the protocol greeting, which the server sends only after running the account
+   * statements.
+   */
   void awaitReady(int port) throws CannotStart {
     Instant latest = Instant.now().plus(PATIENCE);
     while (!greets(port)) {
@@ -36,7 +41,7 @@ record ServerProcess(Process process, PidFile pid, Path log) {
     }
   }
 
-  /** Ends the server in good order, by force if it does not go. */
+  /** Stops the server gracefully, killing it if the timeout passes. */
   void stop() {
     try {
       process.destroy();

@@ -1,4 +1,4 @@
-/** The database server that the service starts for itself. Imports settings and java only. */
+/** The embedded MariaDB server. May depend only on settings and the JDK. */
 @NullMarked
 package org.candour.deploy.database;
 

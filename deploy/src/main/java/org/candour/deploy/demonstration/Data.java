@@ -8,11 +8,11 @@ import org.candour.api.json.Wire;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The data files of the demonstration. */
+/** Reads the demo's YAML data files. */
 final class Data {
   private Data() {}
 
-  /** The whole of {@code demonstration/NAME.yaml}. */
+  /** Reads {@code demonstration/NAME.yaml} from the classpath. */
   static JsonNode read(String name) {
     try (InputStream yaml = Data.class.getResourceAsStream("/demonstration/" + name + ".yaml")) {
       if (yaml == null) {

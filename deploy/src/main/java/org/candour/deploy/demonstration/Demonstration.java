@@ -29,7 +29,7 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.eclipse.microprofile.config.Config;
 
-/** Opens every partnership that is shipped, with invented people and cases, at the first start. */
+/** Seeds every bundled partnership with demo users and cases at first start. */
 @ApplicationScoped
 public class Demonstration {
   private static final Logger LOG = Logger.getLogger(Demonstration.class.getName());
@@ -40,7 +40,7 @@ public class Demonstration {
   private final FilesAndPacks files;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Demonstration() {
     this.config = null;
@@ -50,7 +50,6 @@ public class Demonstration {
     this.clock = null;
   }
 
-  /** Opens by these. */
   @Inject
   public Demonstration(
       Config config,
@@ -65,7 +64,9 @@ public class Demonstration {
     this.clock = clock;
   }
 
-  /** Whether this is one. It never is beside a real database, whatever else is set. */
+  /**
+   * Returns whether demo mode is on. Throws if it is enabled together with an external database.
+   */
   public boolean on() {
     boolean on = config.getOptionalValue("candour.demonstration", Boolean.class).orElse(false);
     if (on && config.getOptionalValue("candour.db.url", String.class).isPresent()) {
@@ -76,7 +77,7 @@ public class Demonstration {
     return on;
   }
 
-  /** Opens what is not open yet. */
+  /** Opens and seeds the bundled partnerships that do not exist yet. */
   public void open() {
     opening.shipped().stream().filter(opening::open).forEach(this::bringToLife);
   }
@@ -87,7 +88,7 @@ public class Demonstration {
     reach(partnership, holders(partnership));
   }
 
-  /** Everybody has an example address, and somebody is invited who has not come in. */
+  /** Gives each user an example email address and adds one pending invitation. */
   private void reach(PartnershipId partnership, List<Holder> holders) {
     Set<String> running = opening.framework(partnership).running();
     Holder manager =
@@ -119,7 +120,7 @@ public class Demonstration {
             true));
   }
 
-  /** Those who run it are its first people, and one of them appoints everybody else. */
+  /** Appoints the administrators first, then has one of them make all other appointments. */
   private void appoint(PartnershipId partnership, List<Holder> holders) {
     Framework framework = opening.framework(partnership);
     Set<String> running = framework.running();
@@ -159,7 +160,8 @@ public class Demonstration {
   }
 
   /**
-   * Plays every invented case of a partnership once more. It says why one ended early, if any did.
+   * Runs all of a partnership's demo case scripts again. Returns a reason for each one that stopped
+   * early.
    */
   public List<String> play(PartnershipId partnership) {
     Framework framework = opening.framework(partnership);

@@ -14,8 +14,8 @@ import org.candour.tenancy.PersonId;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * The invented people of a demonstration. For the interface they have tokens that are verified like
- * any other. Elsewhere there is nobody here.
+ * Supplies the demo users and issues API tokens for them, which are verified like any other. Has no
+ * users outside demo mode.
  */
 @ApplicationScoped
 public class DemonstrationSignIns implements SignIns {
@@ -24,7 +24,7 @@ public class DemonstrationSignIns implements SignIns {
   private final Casework casework;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected DemonstrationSignIns() {
     this.config = null;
@@ -33,7 +33,6 @@ public class DemonstrationSignIns implements SignIns {
     this.clock = null;
   }
 
-  /** Signs in by these. */
   @Inject
   public DemonstrationSignIns(
       Config config, Demonstration demonstration, Casework casework, InstantSource clock) {

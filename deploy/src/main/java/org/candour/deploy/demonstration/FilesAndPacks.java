@@ -5,17 +5,17 @@ import org.candour.casework.command.Who;
 import org.candour.casework.files.Where;
 import org.candour.casework.packs.PackOf;
 
-/** What an invented case has besides its entries, and what needs a place for files. */
+/** Adds attachments and packs to demo cases. Unlike journal entries, these need file storage. */
 public interface FilesAndPacks {
   /**
-   * Attaches a file that is made just now.
+   * Generates a file and attaches it.
    *
-   * @param name its ending says which kind it is: .pdf, .docx or .xlsx
-   * @param rows what stands in it: a paragraph of one cell or, in a workbook, the headings and then
-   *     row after row
+   * @param name the file name, whose extension selects the format: .pdf, .docx or .xlsx
+   * @param rows the content: one single-cell row per paragraph or, for a workbook, a header row
+   *     followed by data rows
    */
   void attach(Who who, Where where, String name, List<List<String>> rows);
 
-  /** Has a pack made, behind the pages. */
+  /** Requests a pack, which is built in the background. */
   void pack(Who who, PackOf of);
 }

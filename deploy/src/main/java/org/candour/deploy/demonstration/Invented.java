@@ -13,13 +13,13 @@ import org.candour.deploy.opening.Holder;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** An invented person and everything they hold in one partnership. */
+/** A demo user and their roles in one partnership. */
 record Invented(PartnershipId partnership, PersonId person, String name, List<Holder> holds) {
   Invented {
     holds = List.copyOf(holds);
   }
 
-  /** Everybody, in the order of the data. */
+  /** Returns all demo users in data file order. */
   static List<Invented> all() {
     List<Invented> all = new ArrayList<>();
     for (JsonNode partnership : Data.read("people")) {
@@ -56,7 +56,7 @@ record Invented(PartnershipId partnership, PersonId person, String name, List<Ho
         Map.of());
   }
 
-  /** With what is declared of them, each yes or no. */
+  /** Returns a copy of the appointment with the person's yes/no declarations. */
   private static Holder declaring(Holder holder, JsonNode declares) {
     Map<String, Value> declared = new HashMap<>();
     declares

@@ -21,7 +21,7 @@ import org.candour.printing.WrittenPaper;
 import org.candour.spreadsheet.Column;
 import org.candour.spreadsheet.Spreadsheet;
 
-/** Makes the files of invented cases, small and of the kinds that agencies really send. */
+/** Generates small files for demo cases, in the formats that agencies really send. */
 @ApplicationScoped
 public class InventedFiles implements FilesAndPacks {
   private static final String MARKING = "INVENTED, FOR A DEMONSTRATION";
@@ -30,14 +30,13 @@ public class InventedFiles implements FilesAndPacks {
   private final Attachments attachments;
   private final PackDesk packs;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected InventedFiles() {
     this.attachments = null;
     this.packs = null;
   }
 
-  /** Attaches and packs by these. */
   @Inject
   public InventedFiles(Attachments attachments, PackDesk packs) {
     this.attachments = attachments;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.candour.edge.SignIns.Person;
 
-/** Invented people of no shipped partnership: one runs the service, one comes new to it. */
+/** Demo users who belong to no bundled partnership: an operator and a newcomer. */
 final class OfTheService {
   private static final String GROUP = "service";
 
   private OfTheService() {}
 
-  /** In the order of the data. */
+  /** Returns them in data file order. */
   static List<Person> all() {
     return StreamSupport.stream(Data.read("service").spliterator(), false)
         .map(

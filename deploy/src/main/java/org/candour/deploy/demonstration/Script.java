@@ -25,11 +25,12 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * One invented case, played line by line. Each line is a form of the programming interface with
- * {@code by}, who sends it; {@code refer} begins the case, {@code call} calls a meeting of a body
- * under the name {@code as}, and {@code at} says at which meeting a line happens. What a line
- * brings forth can be named by later ones: {@code $case}, {@code $item}. {@link ScriptWork} has the
- * other kinds.
+ * Runs the script of one demo case, line by line.
+ *
+ * <p>Each line is a REST API request body plus {@code by}, the acting user. {@code refer} opens the
+ * case, {@code call} calls a meeting of a body under the alias {@code as}, and {@code at} names the
+ * meeting at which a line happens. Later lines can refer to results as {@code $case} and {@code
+ * $item}. {@link ScriptWork} handles the other kinds of line.
  */
 final class Script implements ScriptWork.Within {
   private final Casework casework;
@@ -53,7 +54,7 @@ final class Script implements ScriptWork.Within {
     this.work = new ScriptWork(casework, files, framework);
   }
 
-  /** Plays every line; a line that is refused ends the script with every reason. */
+  /** Runs all lines. A refused line aborts the script with all its reasons. */
   void play(JsonNode lines) {
     int number = 1;
     for (JsonNode line : lines) {

@@ -13,13 +13,13 @@ import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Puts dates into a script: {@code T-3} is three working days before the first start, {@code T+2
- * 10:00} is ten o'clock in London two working days after it.
+ * Resolves relative dates in a demo script: {@code T-3} is three working days before the first
+ * start, and {@code T+2 10:00} is 10:00 London time two working days after it.
  */
 record ScriptDates(LocalDate today, WorkingCalendar calendar) {
   private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
 
-  /** The line with every relative date and every name replaced. */
+  /** Returns the line with all relative dates and variables substituted. */
   JsonNode in(JsonNode line, Map<String, String> named) {
     if (line instanceof ObjectNode object) {
       ObjectNode copy = object.objectNode();

@@ -22,22 +22,21 @@ import org.candour.journal.Happening.ActionReported.Progress;
 import org.candour.journal.StepOf;
 
 /**
- * The lines of a script by which people work on a case that is there: {@code save} answers of an
- * agency that are not sent yet, {@code attach} a file, {@code note} something for oneself, {@code
- * report} on an action, write, send or return the {@code minutes} of a meeting, and have a {@code
- * pack} made for one.
+ * Runs the demo script lines for day-to-day work on an existing case: {@code save} a draft return,
+ * {@code attach} a file, write a private {@code note}, {@code report} on an action, write, send or
+ * return a meeting's {@code minutes}, and build a meeting {@code pack}.
  */
 record ScriptWork(Casework casework, FilesAndPacks files, Framework framework) {
   private static final List<String> KINDS =
       List.of("save", "attach", "note", "report", "minutes", "pack");
   private static final Map<String, Progress> PROGRESS = Codes.all(Progress.class);
 
-  /** What a line is played in. */
+  /** The context in which a line runs. */
   interface Within {
-    /** The reference of the case. */
+    /** Returns the case reference. */
     String reference();
 
-    /** A meeting that was called under this name. */
+    /** Returns the meeting called under this alias. */
     PackOf.OfMeeting meeting(String as);
   }
 
@@ -117,7 +116,10 @@ record ScriptWork(Casework casework, FilesAndPacks files, Framework framework) {
     Script.done(casework.actions().report(who, reference, report, Terms.now()));
   }
 
-  /** With a part something is written in it; with a reason they go back; else they are sent. */
+  /**
+   * Writes to a section if {@code part} is given, returns the minutes if {@code back} gives a
+   * reason, and otherwise sends them.
+   */
   private void minutes(Who who, Form form, PackOf.OfMeeting of) {
     form.text("minutes");
     Optional<String> part = form.optionalText("part");

@@ -1,7 +1,7 @@
 /**
- * The demonstration: invented people who may be signed in as, and invented cases, both read from
- * data and written through the same path as everything else. May import the interface's forms and
- * its tokens, tenant-config, the platform core and {@code opening}.
+ * Demo mode: demo users and cases, loaded from data files and written through the normal command
+ * path. May depend on the REST API's request parsers and token issuer, framework configuration, the
+ * platform core and partnership provisioning.
  */
 @NullMarked
 package org.candour.deploy.demonstration;

@@ -18,8 +18,8 @@ import org.candour.persistence.outside.Bucket;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * How files are kept, by the settings {@code candour.files.*}. The launcher has looked at them, and
- * makes the key where none is named.
+ * Produces the file storage configuration from the {@code candour.files.*} settings. The launcher
+ * has already validated them and generated a key if none was configured.
  */
 @ApplicationScoped
 public class FilesConfig {
@@ -27,13 +27,12 @@ public class FilesConfig {
 
   private final Config config;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected FilesConfig() {
     this.config = null;
   }
 
-  /** By these settings. */
   @Inject
   public FilesConfig(Config config) {
     this.config = config;

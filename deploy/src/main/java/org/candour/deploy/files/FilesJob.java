@@ -18,8 +18,8 @@ import org.candour.casework.files.FileRounds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every two minutes, on one node at a time: shows the scanner again what it has not looked at, and
- * removes what is left of files that nobody needs.
+ * Background job that retries outstanding virus scans and removes the remains of unused files. Runs
+ * every two minutes, on one node at a time.
  */
 @ApplicationScoped
 public class FilesJob {
@@ -32,13 +32,12 @@ public class FilesJob {
   @Resource @Nullable ManagedScheduledExecutorService executor;
   private @Nullable ScheduledFuture<?> going;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected FilesJob() {
     this.rounds = null;
   }
 
-  /** Does it by this. */
   @Inject
   public FilesJob(FileRounds rounds) {
     this.rounds = rounds;
@@ -57,7 +56,7 @@ public class FilesJob {
     Optional.ofNullable(going).ifPresent(its -> its.cancel(false));
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private void round() {
     try {
       rounds.turn(node, EVERY.plus(EVERY.dividedBy(2)));

@@ -46,13 +46,12 @@ public class PacksJob {
   private @Nullable ExecutorService workers;
   private @Nullable ScheduledFuture<?> going;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected PacksJob() {
     this.maker = null;
   }
 
-  /** Does it by this. */
   @Inject
   public PacksJob(PackMaker maker) {
     this.maker = maker;

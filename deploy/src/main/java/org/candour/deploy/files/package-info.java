@@ -1,6 +1,6 @@
 /**
- * Inside the server: how attached files are kept, by the settings, and what is done to them behind
- * the pages. Imports casework and the stores.
+ * File storage configuration and the background jobs for attachments and packs, running inside the
+ * application server. May depend on application services and file stores.
  */
 @NullMarked
 package org.candour.deploy.files;

@@ -19,14 +19,14 @@ import org.eclipse.microprofile.health.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ready is whoever has started and can write in the database: to open a case is to write down who
- * did. That the process lives does not depend on it, or it would be ended for what is not its
- * fault.
+ * Readiness check that passes once the application has started and can write to the database.
+ * Writing is needed even to view a case, because access is logged. It is not a liveness check, so
+ * that a database outage does not get the process killed.
  */
 @Readiness
 @ApplicationScoped
 public class DatabaseReady implements HealthCheck {
-  /** Those who ask give up soon themselves. */
+  /** Short, because health probes have short timeouts of their own. */
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
   private static final String LEASE = "ready";
@@ -36,13 +36,12 @@ public class DatabaseReady implements HealthCheck {
 
   @Resource @Nullable ManagedExecutorService executor;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected DatabaseReady() {
     this.store = null;
   }
 
-  /** Asks this store. */
   @Inject
   public DatabaseReady(Store store) {
     this.store = store;
@@ -68,8 +67,8 @@ public class DatabaseReady implements HealthCheck {
   }
 
   /**
-   * Whoever has it, the database was asked to write it. On a cluster another node that asks at the
-   * same moment may be first.
+   * Attempts a lease purely as a write test. The result is ignored, because another node may hold
+   * it.
    */
   private void write() {
     store.untilDone(tx -> tx.leases().tryLease(LEASE, node, Duration.ofMillis(1)));

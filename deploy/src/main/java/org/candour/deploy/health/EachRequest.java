@@ -18,8 +18,9 @@ import org.candour.edge.AskedFor;
 import org.candour.edge.RequestId;
 
 /**
- * Gives each request an id and measures it. What went wrong or took long leaves a line in the log,
- * by which an operator finds what somebody quotes: without the address, which may name somebody.
+ * Assigns each request an ID and records its duration. Failed and slow requests are logged, so that
+ * an operator can find an ID that a user quotes. The URL is omitted because it may contain personal
+ * data.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class EachRequest implements Filter {
@@ -28,7 +29,7 @@ public class EachRequest implements Filter {
   private static final int REFUSED = 400;
   private static final int FAILED = 500;
 
-  /** Whoever asks for what is not there, again and again, does not flood the log. */
+  /** Limit on logged client errors, so that repeated bad requests cannot flood the log. */
   private static final int LINES_A_MINUTE = 100;
 
   @Inject Metrics metrics;
@@ -58,7 +59,7 @@ public class EachRequest implements Filter {
   private void answer(HttpServletRequest asked, HttpServletResponse answer, FilterChain chain)
       throws IOException, ServletException {
     long begun = System.nanoTime();
-    int status = FAILED; // so it ends where nobody below caught what went wrong
+    int status = FAILED; // the status of an uncaught exception
     try {
       chain.doFilter(asked, answer);
       status = answer.getStatus();
@@ -68,7 +69,7 @@ public class EachRequest implements Filter {
       metrics.answered(kind, status, taken);
       boolean said =
           status >= FAILED || taken.compareTo(LONG) > 0 || (status >= REFUSED && isRoom());
-      if (said && kind != Kind.HEALTH) { // probes ask every few seconds
+      if (said && kind != Kind.HEALTH) { // probes run every few seconds
         say(asked, kind, status, taken);
       }
     }
@@ -94,7 +95,7 @@ public class EachRequest implements Filter {
     return ++lines <= LINES_A_MINUTE;
   }
 
-  /** What a request is for. */
+  /** The category of a request. */
   enum Kind {
     PAGE,
     INTERFACE,
@@ -112,7 +113,7 @@ public class EachRequest implements Filter {
       return path.startsWith("/health") ? HEALTH : PAGE;
     }
 
-    /** As the metrics and the log have it. */
+    /** Returns the label used in metrics and the log. */
     String word() {
       return name().toLowerCase(Locale.ROOT);
     }

@@ -30,8 +30,8 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of this node, served where {@code candour.metrics.port} says, in the format that
- * Prometheus reads. None of them names a partnership or a person.
+ * This node's Prometheus metrics, served on {@code candour.metrics.port}. No metric identifies a
+ * partnership or a person.
  */
 @ApplicationScoped
 public class Metrics {
@@ -63,7 +63,7 @@ public class Metrics {
   private final Surroundings surroundings;
   private @Nullable HTTPServer server;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Metrics() {
     this.config = null;
@@ -73,7 +73,6 @@ public class Metrics {
     this.surroundings = null;
   }
 
-  /** Of these. */
   @Inject
   public Metrics(
       Config config,
@@ -123,7 +122,7 @@ public class Metrics {
     Optional.ofNullable(server).ifPresent(HTTPServer::close);
   }
 
-  /** A request was answered. */
+  /** Records a completed request. */
   void answered(EachRequest.Kind kind, int status, Duration taken) {
     requests
         .labelValues(kind.word(), status / 100 + "xx")
@@ -198,7 +197,7 @@ public class Metrics {
         .register(registry);
   }
 
-  /** Counts what is logged as a warning or worse. */
+  /** Counts log records at warning level or above. */
   private final class Counting extends Handler {
     Counting() {
       setLevel(Level.WARNING);
@@ -213,12 +212,12 @@ public class Metrics {
 
     @Override
     public void flush() {
-      // nothing is held back
+      // nothing is buffered
     }
 
     @Override
     public void close() {
-      // nothing is open
+      // no resources to release
     }
   }
 }

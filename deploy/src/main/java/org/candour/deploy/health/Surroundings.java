@@ -22,8 +22,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * What the service stands on besides its database: room on the disk, a clock that is right, and
- * keys with which it could start again. A node that lacks one of them is not ready.
+ * Readiness checks for the node's environment: free disk space, an accurate clock, and unchanged
+ * key files with which it could restart.
  */
 @ApplicationScoped
 public class Surroundings {
@@ -38,7 +38,7 @@ public class Surroundings {
           CLOCK, "the clocks of this computer and of the database are minutes apart",
           KEYS, "a key is not what it was at the start, and the next start would fail");
 
-  /** Tokens are not taken either by clocks that are so far apart. */
+  /** The maximum clock skew. Token validation also fails beyond it. */
   private static final Duration APART = Duration.ofMinutes(5);
 
   private final Path home;
@@ -46,13 +46,13 @@ public class Surroundings {
   private final Set<String> said = new TreeSet<>();
   private volatile Optional<Duration> ahead = Optional.empty();
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Surroundings() {
     this.home = null;
   }
 
-  /** By the settings that the launcher has looked at. */
+  /** Reads the settings, which the launcher has validated. */
   @Inject
   public Surroundings(Config config) {
     this(
@@ -85,15 +85,15 @@ public class Surroundings {
     return () -> HealthCheckResponse.named(KEYS).status(areKeysThere()).build();
   }
 
-  /** Whether each is as it should be. */
+  /** Returns whether each check passes, by name. */
   Map<String, Boolean> all() {
     return Map.of(DISK, hasRoom(), CLOCK, isClockRight(), KEYS, areKeysThere());
   }
 
   /**
-   * Looks at them, and says in the log what is wrong, once as long as it lasts.
+   * Runs the checks and logs each failure once until it clears.
    *
-   * @param clock how far that of the database is before this computer's, where it is known
+   * @param clock how far the database's clock is ahead of this host's, if known
    */
   synchronized void look(Optional<Duration> clock) {
     ahead = clock;
@@ -120,7 +120,9 @@ public class Surroundings {
     return ahead.filter(apart -> apart.abs().compareTo(APART) > 0).isEmpty();
   }
 
-  /** One that cannot be read just now may be on a share that is away. */
+  /**
+   * An unreadable key passes, because it may be on a network share that is temporarily unavailable.
+   */
   private boolean areKeysThere() {
     return keys.entrySet().stream()
         .allMatch(key -> read(key.getKey()).filter(now -> !now.equals(key.getValue())).isEmpty());

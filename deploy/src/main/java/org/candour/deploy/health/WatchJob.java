@@ -19,8 +19,8 @@ import org.candour.casework.store.Store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the database every half minute what time it has and how much there is to do, so that whoever
- * asks for the metrics, or whether this node is ready, waits for nothing.
+ * Background job that samples the database's clock and queue sizes every 30 seconds, so that
+ * metrics scrapes and the clock check never wait for a query.
  */
 @ApplicationScoped
 public class WatchJob {
@@ -28,7 +28,7 @@ public class WatchJob {
   private static final long SOON = 1;
   private static final long SECONDS = 30;
 
-  /** An older answer says nothing of now. */
+  /** The age at which a sample is considered stale. */
   private static final Duration LASTS = Duration.ofMinutes(2);
 
   private final Store store;
@@ -39,20 +39,19 @@ public class WatchJob {
   private volatile Optional<Seen> last = Optional.empty();
 
   /**
-   * What it answered.
+   * A sample from the database.
    *
-   * @param ahead how far its clock is before this computer's; less than nothing when behind
+   * @param ahead how far its clock is ahead of this host's; negative if behind
    */
   record Seen(Instant at, Duration ahead, Map<String, Long> waiting, Map<String, Long> failed) {}
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected WatchJob() {
     this.store = null;
     this.surroundings = null;
   }
 
-  /** Asks this store, and has these looked at. */
   @Inject
   public WatchJob(Store store, Surroundings surroundings) {
     this.store = store;
@@ -71,18 +70,20 @@ public class WatchJob {
     Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
   }
 
-  /** What was seen last, unless that is long ago: the database is away then. */
+  /** Returns the latest sample, or empty if it is stale because the database is unavailable. */
   Optional<Seen> last() {
     return last.filter(seen -> seen.at().plus(LASTS).isAfter(Instant.now()));
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private void once() {
     try {
       last = Optional.of(store.inTransaction(WatchJob::seen));
     } catch (RuntimeException e) {
       LOG.log(
-          Level.FINE, "the database did not say what there is to do", e); // others say it louder
+          Level.FINE,
+          "the database did not say what there is to do",
+          e); // other components log this at a higher level
     }
     surroundings.look(last().map(Seen::ahead));
   }

@@ -1,5 +1,6 @@
 /**
- * Inside the server: what it says of itself to whoever sends it people. May import casework's port.
+ * Health checks, metrics and request logging for load balancers and monitoring, running inside the
+ * application server. May depend on the application's repository interfaces.
  */
 @NullMarked
 package org.candour.deploy.health;

@@ -12,11 +12,11 @@ import org.candour.time.When;
 import org.candour.web.shared.Addresses;
 
 /**
- * A meeting for people's own calendars (RFC 5545 and 5546). Whoever gets it is the only one it
- * names. The product knows no end of a meeting, so calendars are told an hour.
+ * Formats a meeting invitation as iCalendar (RFC 5545 and 5546). The recipient is the only attendee
+ * listed. Meetings have no recorded end time, so a timed one is given a duration of one hour.
  */
 record CalendarFile(MailServer server, WrittenMail mail, Invitation meeting) {
-  /** A line has at most 75 bytes; what is longer goes on in the next, behind a blank. */
+  /** The maximum line length in bytes. Longer lines are folded. */
   private static final int LINE = 75;
 
   private static final DateTimeFormatter MOMENT =
@@ -84,7 +84,7 @@ record CalendarFile(MailServer server, WrittenMail mail, Invitation meeting) {
     return MimeLetter.plain(text).replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,");
   }
 
-  /** Between quotation marks there can be none. */
+  /** Quotes a parameter value, which cannot itself contain quotation marks. */
   private static String name(String text) {
     return '"' + MimeLetter.plain(text.replace('"', ' ')) + '"';
   }

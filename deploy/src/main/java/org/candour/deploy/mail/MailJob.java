@@ -17,9 +17,11 @@ import org.candour.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Sends what waits, on one node at a time and over one connection a round, records the notices that
- * were given by it, and puts the reminders of the day. It does nothing where no mail server is set.
- * Nothing rests on the lease: each mail is claimed before it is sent.
+ * Background job that sends queued email, records the notices thereby given and queues the day's
+ * reminders. Runs on one node at a time, with one SMTP connection per run, and is disabled if no
+ * mail server is configured.
+ *
+ * <p>Correctness does not depend on the lease, because each email is claimed before it is sent.
  */
 @ApplicationScoped
 public class MailJob {
@@ -35,7 +37,7 @@ public class MailJob {
   private final JobRounds rounds;
   private int round;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected MailJob() {
     this.outgoing = null;
@@ -44,7 +46,6 @@ public class MailJob {
     this.rounds = null;
   }
 
-  /** By these settings. */
   @Inject
   public MailJob(OutgoingMail outgoing, Casework casework, Config config, JobRounds rounds) {
     this.outgoing = outgoing;

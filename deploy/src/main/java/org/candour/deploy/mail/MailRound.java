@@ -13,8 +13,8 @@ import org.candour.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of sending. The connection is made for the first mail and serves all; once it fails the
- * rest waits for the next round.
+ * One run of the email job. A connection is opened for the first email and reused; if it fails, the
+ * rest wait for the next run.
  */
 final class MailRound {
   private static final Logger LOG = Logger.getLogger(MailRound.class.getName());
@@ -30,7 +30,7 @@ final class MailRound {
     this.trusting = trusting;
   }
 
-  /** Sends all that waits in these partnerships, each mail by itself. */
+  /** Sends the queued emails of these partnerships, one at a time. */
   void deliver(List<PartnershipId> partnerships) {
     try {
       boolean open = true;
@@ -47,7 +47,7 @@ final class MailRound {
     }
   }
 
-  /** False when there is no use in sending more now. */
+  /** Returns false if the connection is unusable and the run should stop. */
   private boolean deliver(WrittenMail mail) {
     try {
       Relay over = relay == null ? Relay.connect(server, trusting) : relay;
@@ -60,7 +60,7 @@ final class MailRound {
       outgoing.failed(mail, why.get());
       return why.get() != WhyNotSent.AWAY && over.isOpen();
     } catch (MessagingException e) {
-      // its text may hold what the server was told
+      // log only the class: the message may contain what was sent to the server
       LOG.log(Level.WARNING, "The mail server cannot be reached: {0}", e.getClass().getName());
       outgoing.failed(mail, WhyNotSent.AWAY);
       return false;

@@ -9,12 +9,12 @@ import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * The mail server that sends for this service.
+ * The SMTP server settings.
  *
- * @param encryption {@code starttls}, {@code tls} from the first byte, or {@code none}
- * @param from the address that mails come from, and to which failures are reported
- * @param service where people reach this service
- * @param patience how long it may take to answer each time
+ * @param encryption {@code starttls}, {@code tls} (implicit TLS) or {@code none}
+ * @param from the sender address, which also receives bounces
+ * @param service the public URL of this service
+ * @param patience the timeout for each connect, read and write
  */
 public record MailServer(
     String host,
@@ -26,7 +26,7 @@ public record MailServer(
     Duration patience) {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** How this service signs in there. */
+  /** SMTP credentials. */
   public record Login(String user, String password) {
     @Override
     public String toString() {
@@ -34,7 +34,7 @@ public record MailServer(
     }
   }
 
-  /** As it is set; empty where none is. */
+  /** Reads the settings, or returns empty if no mail server is configured. */
   static Optional<MailServer> of(Config config) {
     return config
         .getOptionalValue("candour.mail.host", String.class)
@@ -55,7 +55,10 @@ public record MailServer(
                     PATIENCE));
   }
 
-  /** Without the time-outs a server that says nothing would hold the job for ever. */
+  /**
+   * Creates a Jakarta Mail session with timeouts, so that an unresponsive server cannot block the
+   * job for ever.
+   */
   Session session(Optional<SSLSocketFactory> trusting) {
     String patient = Long.toString(patience.toMillis());
     Properties p = new Properties();
@@ -68,7 +71,7 @@ public record MailServer(
     p.setProperty("mail.smtp.timeout", patient);
     p.setProperty("mail.smtp.writetimeout", patient);
     p.setProperty("mail.smtp.ssl.enable", Boolean.toString(encryption.equals("tls")));
-    // enabled alone it would go on in the clear with a server that has none
+    // STARTTLS must also be required, or a server without it would get plaintext
     p.setProperty("mail.smtp.starttls.enable", Boolean.toString(encryption.equals("starttls")));
     p.setProperty("mail.smtp.starttls.required", Boolean.toString(encryption.equals("starttls")));
     p.setProperty("mail.smtp.ssl.checkserveridentity", "true");

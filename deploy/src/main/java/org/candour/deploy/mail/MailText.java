@@ -8,7 +8,7 @@ import org.candour.casework.mail.WrittenMail.Part;
 import org.candour.web.html.Escaping;
 import org.candour.web.shared.Addresses;
 
-/** What a mail says, as text and as HTML. Every link asks for a sign-in. */
+/** Renders an email body as plain text and as HTML. Every link requires sign-in. */
 record MailText(MailServer server, WrittenMail mail) {
   private static final String SIGN_IN = "You will be asked to sign in.";
   private static final String STRANGER =

@@ -19,22 +19,22 @@ import org.candour.casework.mail.WrittenMail;
 import org.candour.casework.mail.WrittenMail.Invitation;
 
 /**
- * A mail as it goes over the line: the same as text and as HTML, and a file for calendars where
- * there is a meeting. Its Message-ID is made of its own id, so that a mail that is sent again after
- * a crash is the same mail to whoever gets it.
+ * Builds the MIME message for an email: text and HTML alternatives, plus an iCalendar part for a
+ * meeting. The Message-ID is derived from the email's ID, so that a resend after a crash is
+ * recognised as a duplicate.
  */
 record MimeLetter(MailServer server, WrittenMail mail) {
   private static final String UTF_8 = "UTF-8";
 
   MimeMessage in(Session session) throws MessagingException, UnsupportedEncodingException {
-    // each try has another link, so that none may hide behind the one before
+    // each attempt has a new invitation link, so it must not be treated as a duplicate
     String link = mail.door().map(door -> "." + Integer.toHexString(door.hashCode())).orElse("");
     String id = "<" + mail.id() + link + "@" + server.service().getHost() + ">";
     MimeMessage message =
         new MimeMessage(session) {
           @Override
           protected void updateMessageID() throws MessagingException {
-            setHeader("Message-ID", id); // saving puts another one otherwise
+            setHeader("Message-ID", id); // otherwise saveChanges generates a new ID
           }
         };
     message.setFrom(new InternetAddress(server.from(), plain(mail.from()), UTF_8));
@@ -42,7 +42,7 @@ record MimeLetter(MailServer server, WrittenMail mail) {
     message.setSubject(plain(mail.subject()), UTF_8);
     message.setHeader(
         "Date", DateTimeFormatter.RFC_1123_DATE_TIME.format(Instant.now().atZone(ZoneOffset.UTC)));
-    // no absence notes come back
+    // suppress out-of-office replies
     message.setHeader("Auto-Submitted", "auto-generated");
     message.setHeader("X-Auto-Response-Suppress", "OOF, AutoReply");
     message.setContent(content());
@@ -61,14 +61,15 @@ record MimeLetter(MailServer server, WrittenMail mail) {
     return address;
   }
 
-  /** A line break in a header would begin another header. */
+  /** Replaces control characters, to prevent header injection. */
   static String plain(String text) {
     return text.replaceAll("\\p{Cntrl}+", " ").strip();
   }
 
   private MimeMultipart content() throws MessagingException {
     MailText text = new MailText(server, mail);
-    MimeMultipart either = new MimeMultipart("alternative"); // the last is what a reader prefers
+    MimeMultipart either =
+        new MimeMultipart("alternative"); // mail clients prefer the last alternative
     either.addBodyPart(part(text.plain(), "text/plain; charset=UTF-8"));
     either.addBodyPart(part(text.html(), "text/html; charset=UTF-8"));
     if (mail.invitation().isEmpty()) {
@@ -80,13 +81,15 @@ record MimeLetter(MailServer server, WrittenMail mail) {
         part(calendar, "text/calendar; charset=UTF-8; method=" + CalendarFile.method(invitation)));
     MimeBodyPart body = new MimeBodyPart();
     body.setContent(either);
-    // for readers that look at attachments only
+    // for mail clients that only look at attachments
     MimeBodyPart copy = part(calendar, "application/ics; name=invite.ics");
     copy.setFileName("invite.ics");
     return new MimeMultipart("mixed", body, copy);
   }
 
-  /** As bytes: not every server has a handler for text/calendar. */
+  /**
+   * Uses raw bytes, because not every application server has a content handler for text/calendar.
+   */
   private static MimeBodyPart part(String text, String type) throws MessagingException {
     MimeBodyPart part = new MimeBodyPart();
     part.setDataHandler(

@@ -14,9 +14,9 @@ import javax.net.ssl.SSLSocketFactory;
 import org.candour.casework.mail.WhyNotSent;
 import org.candour.casework.mail.WrittenMail;
 
-/** One connection to the mail server, over which all that waits is sent. */
+/** A connection to the SMTP server, reused for all queued emails. */
 final class Relay implements AutoCloseable {
-  /** What a server says no with: 5xx is for good, 4xx for now. */
+  /** Matches an SMTP failure code: 5xx is permanent and 4xx temporary. */
   private static final Pattern CODE = Pattern.compile("^([45])\\d\\d[ -]");
 
   private final MailServer server;
@@ -42,7 +42,7 @@ final class Relay implements AutoCloseable {
     return new Relay(server, session, transport);
   }
 
-  /** Sends it, or says why it did not go out. */
+  /** Sends the email, and returns the failure if there is one. */
   Optional<WhyNotSent> send(WrittenMail mail) {
     try {
       MimeMessage written = new MimeLetter(server, mail).in(session);
@@ -55,7 +55,10 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  /** The first answer with a code says it; without one the server is not there any more. */
+  /**
+   * Classifies a failure by the first SMTP reply code in the exception chain. Without one, a send
+   * failure counts as temporary and anything else as an unavailable server.
+   */
   static WhyNotSent why(MessagingException failed) {
     for (Exception one = failed; one != null; one = next(one)) {
       Matcher code = CODE.matcher(String.valueOf(one.getMessage()));
@@ -70,7 +73,6 @@ final class Relay implements AutoCloseable {
     return one instanceof MessagingException its ? its.getNextException() : null;
   }
 
-  /** Whether more can be sent over it. */
   boolean isOpen() {
     return transport.isConnected();
   }
@@ -80,7 +82,7 @@ final class Relay implements AutoCloseable {
     try {
       transport.close();
     } catch (MessagingException e) {
-      // whatever was taken is taken; there is nothing else to close
+      // accepted messages are already sent, and there is nothing else to release
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Inside the server: the job that sends the mails, and how they go out. May import casework, web
- * and start.
+ * Email delivery inside the application server: the background job, MIME formatting and SMTP. May
+ * depend on application services, web helpers and startup code.
  */
 @NullMarked
 package org.candour.deploy.mail;

@@ -10,12 +10,12 @@ import org.candour.criteria.Value;
 import org.candour.tenancy.PersonId;
 
 /**
- * A person with one thing they are to hold in a partnership.
+ * A person and one role that they are to be appointed to.
  *
  * @param kind {@code post}, {@code seat}, {@code deputy} or {@code agency}
- * @param body the body of a seat
+ * @param body the body, for a seat
  * @param holding the post or seat
- * @param declared what is declared of them, by what the framework asks
+ * @param declared the declarations about them that the framework asks for
  */
 public record Holder(
     PersonId person,
@@ -29,12 +29,12 @@ public record Holder(
     declared = Map.copyOf(declared);
   }
 
-  /** Somebody who is to hold a post, of whom nothing is declared. */
+  /** Creates an appointment to a post, with no declarations. */
   public static Holder ofPost(PersonId person, String name, String agency, String post) {
     return new Holder(person, name, agency, "post", Optional.empty(), Optional.of(post), Map.of());
   }
 
-  /** Their appointment from a day on. */
+  /** Returns the command that makes the appointment from the given date. */
   public Command.Appoint from(LocalDate day) {
     return new Command.Appoint(
         person,
@@ -45,7 +45,9 @@ public record Holder(
         declared);
   }
 
-  /** They as one of the first people of the partnership, from a day on. */
+  /**
+   * Returns the appointment as one of the partnership's founding appointments, from the given date.
+   */
   public FirstPeople.First firstFrom(LocalDate day) {
     return new FirstPeople.First(name, from(day));
   }

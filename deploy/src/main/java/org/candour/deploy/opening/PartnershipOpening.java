@@ -26,8 +26,8 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 
 /**
- * Opens a partnership: its row, the framework that is shipped for it, a working calendar without
- * closures of its own, and its first people. What is there already is left as it is.
+ * Provisions a partnership: its row, its bundled framework, a working calendar with no closures,
+ * and its first people. Anything that already exists is left unchanged.
  */
 @ApplicationScoped
 public class PartnershipOpening {
@@ -38,7 +38,7 @@ public class PartnershipOpening {
   private final InstantSource clock;
   private final FirstPeople first;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected PartnershipOpening() {
     this.store = null;
@@ -47,7 +47,6 @@ public class PartnershipOpening {
     this.first = null;
   }
 
-  /** Opens with these. */
   @Inject
   public PartnershipOpening(
       Store store, PolicyTexts policies, InstantSource clock, FirstPeople first) {
@@ -57,19 +56,19 @@ public class PartnershipOpening {
     this.first = first;
   }
 
-  /** Opens outside the server, in tests and in commands. */
+  /** For use outside the application server, in tests and commands. */
   public PartnershipOpening(Store store, PolicyTexts policies, InstantSource clock) {
     this(store, policies, clock, new FirstPeople(store, new Policies(policies), clock));
   }
 
-  /** The partnerships that can be opened. */
+  /** Returns the partnerships that have a bundled framework. */
   public Set<PartnershipId> shipped() {
     return policies.shipped().keySet().stream()
         .map(PartnershipId::new)
         .collect(Collectors.toCollection(() -> new TreeSet<>(BY_ID)));
   }
 
-  /** The partnerships that are open. */
+  /** Returns the partnerships already provisioned. */
   public List<PartnershipId> all() {
     return store.untilDone(tx -> tx.partnerships().all()).stream()
         .map(StoredPartnership::id)
@@ -78,7 +77,7 @@ public class PartnershipOpening {
 
   private static final Comparator<PartnershipId> BY_ID = Comparator.comparing(PartnershipId::value);
 
-  /** The framework that is shipped for a partnership. */
+  /** Returns the partnership's bundled framework. */
   public Framework framework(PartnershipId partnership) {
     return policies.framework(text(partnership));
   }
@@ -95,7 +94,7 @@ public class PartnershipOpening {
                         + "."));
   }
 
-  /** Opens it unless it is open. True when it was not. */
+  /** Provisions the partnership unless it exists. Returns true if it was created. */
   public boolean open(PartnershipId partnership) {
     Octets text = text(partnership);
     Framework framework = policies.framework(text);
@@ -111,8 +110,8 @@ public class PartnershipOpening {
   }
 
   /**
-   * Appoints those whom the service's configuration names, from today: as long as nobody runs the
-   * partnership, and nobody a second time.
+   * Makes the configured appointments from today, or from the framework's start date if later.
+   * Applies only while the partnership has no administrator, and never appoints a person twice.
    */
   public boolean appoint(PartnershipId partnership, List<Holder> holders) {
     LocalDate today = Civil.dayOf(clock.instant());
@@ -120,7 +119,7 @@ public class PartnershipOpening {
     return appoint(partnership, holders, begins.isAfter(today) ? begins : today);
   }
 
-  /** The same from a day on. */
+  /** Makes the configured appointments from the given date. */
   public boolean appoint(PartnershipId partnership, List<Holder> holders, LocalDate from) {
     return first.appoint(partnership, holders.stream().map(h -> h.firstFrom(from)).toList());
   }
@@ -133,7 +132,7 @@ public class PartnershipOpening {
     all().forEach(this::adopt);
   }
 
-  /** A framework that no longer loads stops its own partnership only. */
+  /** Catches errors, so that a framework that no longer loads affects only its own partnership. */
   private void adopt(PartnershipId partnership) {
     try {
       first.adopt(partnership);

@@ -1,6 +1,6 @@
 /**
- * Opens partnerships on this service: their rows, framework, calendar and first appointments. May
- * import tenant-config and the platform core.
+ * Provisions partnerships: their database rows, framework, calendar and first appointments. May
+ * depend on framework configuration and the platform core.
  */
 @NullMarked
 package org.candour.deploy.opening;

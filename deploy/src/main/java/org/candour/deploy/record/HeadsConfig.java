@@ -13,20 +13,20 @@ import org.candour.proof.SigningKey;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * What signs the heads and where they are kept outside the database, by {@code candour.heads.key}
- * and {@code candour.heads.folder}. The launcher says both, and makes the key where none is named.
+ * Produces the tree head signing key and the directory that stores heads outside the database, from
+ * {@code candour.heads.key} and {@code candour.heads.folder}. The launcher sets both, generating a
+ * key if none is configured.
  */
 @ApplicationScoped
 public class HeadsConfig {
   private final Config config;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected HeadsConfig() {
     this.config = null;
   }
 
-  /** By these settings. */
   @Inject
   public HeadsConfig(Config config) {
     this.config = config;

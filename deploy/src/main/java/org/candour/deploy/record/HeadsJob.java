@@ -23,9 +23,11 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs the heads of all partnerships every {@code candour.heads.seconds}, on one node at a time.
- * The first round is soon after the start, so that a gap is closed at once. Nothing rests on the
- * lease: two nodes that sign at a time race on the counter, and one of them finds it taken.
+ * Background job that signs every partnership's tree head every {@code candour.heads.seconds}, on
+ * one node at a time. The first run is soon after startup, to close any gap.
+ *
+ * <p>Correctness does not depend on the lease: if two nodes sign at once, one gets a write conflict
+ * on the counter.
  */
 @ApplicationScoped
 public class HeadsJob {
@@ -43,7 +45,7 @@ public class HeadsJob {
   @Resource @Nullable ManagedScheduledExecutorService executor;
   private @Nullable ScheduledFuture<?> rounds;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected HeadsJob() {
     this.store = null;
@@ -52,7 +54,6 @@ public class HeadsJob {
     this.interval = null;
   }
 
-  /** By these settings. */
   @Inject
   public HeadsJob(Store store, SignedHeads heads, AfterRestore restore, Config config) {
     this.store = store;
@@ -73,7 +74,7 @@ public class HeadsJob {
     Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
   }
 
-  /** One round. What fails in one partnership or in one round is tried again in the next. */
+  /** Runs once. Any failure is retried in the next run. */
   private void round() {
     try {
       if (!restore.waits() && mayGo()) {
@@ -84,9 +85,13 @@ public class HeadsJob {
     }
   }
 
-  /** For as long as a lease lasts it goes without one: that may be of the process before. */
+  /**
+   * Proceeds without the lease for one lease period after startup, because the previous process may
+   * still hold it.
+   */
   private boolean mayGo() {
-    // half as long again as a round: the node that has it keeps it, another takes over soon
+    // 1.5 times the interval: the holder keeps the lease, and another node soon takes over if it
+    // fails
     Duration lease = interval.plus(interval.dividedBy(2));
     boolean ours = store.untilDone(tx -> tx.leases().tryLease(LEASE, node, lease));
     return ours || Instant.now().isBefore(begun.plus(lease));

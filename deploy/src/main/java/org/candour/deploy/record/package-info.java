@@ -1,6 +1,6 @@
 /**
- * Inside the server: the key and the folder of the signed heads, and the job that signs them. May
- * import casework and proof.
+ * Signing of tree heads inside the application server: the key, the external head directory and the
+ * background job. May depend on application services and the audit proof code.
  */
 @NullMarked
 package org.candour.deploy.record;

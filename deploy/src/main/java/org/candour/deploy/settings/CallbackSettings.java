@@ -3,14 +3,14 @@ package org.candour.deploy.settings;
 import java.util.Map;
 import java.util.Optional;
 
-/** Hosts within the service's own network that may be told by a callback when a case changes. */
+/** Validates the allow list of hosts on the private network that may receive webhooks. */
 public final class CallbackSettings {
   private static final String INSIDE = "candour.callbacks.inside";
   private static final String HOST = "([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])";
 
   private CallbackSettings() {}
 
-  /** What the application has to know; nothing where no host is named. */
+  /** Returns the application properties, which are empty if no host is listed. */
   public static Map<String, String> forTheApplication(Settings settings) throws CannotStart {
     Optional<String> hosts = settings.find(INSIDE);
     if (hosts.isPresent() && !hosts.get().matches(HOST + "(\\s*,\\s*" + HOST + ")*")) {

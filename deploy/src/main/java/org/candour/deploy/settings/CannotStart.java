@@ -1,18 +1,17 @@
 package org.candour.deploy.settings;
 
 /**
- * Why the service cannot start, in a plain sentence for the person who started it. Its message is
- * printed as it stands, without a stack trace, so it says what is wrong and what would mend it.
+ * Thrown when the service cannot start. The message is printed to the operator without a stack
+ * trace, so it must state the problem and the fix.
  */
 public final class CannotStart extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** A reason that stands on its own. */
   public CannotStart(String sentence) {
     super(sentence);
   }
 
-  /** A reason with a cause that only a log shows. */
+  /** Creates an exception whose cause is not shown with the message. */
   public CannotStart(String sentence, Throwable cause) {
     super(sentence, cause);
   }

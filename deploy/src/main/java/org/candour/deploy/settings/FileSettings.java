@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How files are kept that people attach. Their key is in the home unless another is named, and is
- * made there, readable by its owner only.
+ * Settings for attachment storage. Unless another key file is configured, the encryption key is
+ * generated in the data directory, readable only by its owner.
  */
 public record FileSettings(Path key, Map<String, String> others) {
   private static final String KEY = "candour.files.key";
@@ -23,7 +23,7 @@ public record FileSettings(Path key, Map<String, String> others) {
   private static final String STORE = "candour.files.store";
   private static final int BYTES = 32;
 
-  /** What the settings say, with a key that is there. */
+  /** Validates the settings and ensures that the key exists. */
   public static FileSettings by(Settings settings, Home home) throws CannotStart {
     Map<String, String> others = new HashMap<>();
     matching(settings, LARGEST, "[1-9][0-9]{0,2}", "a number of megabytes from 1 to 999")
@@ -42,14 +42,14 @@ public record FileSettings(Path key, Map<String, String> others) {
     return new FileSettings(key(settings, home), Map.copyOf(others));
   }
 
-  /** What the application has to know. */
+  /** Returns the settings as application properties. */
   public Map<String, String> forTheApplication() {
     Map<String, String> all = new HashMap<>(others);
     all.put(KEY, key.toString());
     return Map.copyOf(all);
   }
 
-  /** Where the key is, for a service on this home. */
+  /** Returns the path of the key file for this data directory. */
   public static Path keyOf(Settings settings, Path home) {
     return settings.find(KEY).map(Path::of).orElse(home.resolve("keys").resolve("files.key"));
   }

@@ -12,22 +12,22 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * The key that signs the heads of the record, the folder outside the database where they are kept,
- * and how often they are signed. Without settings both are in the home, and the key is made there,
- * readable by its owner only.
+ * Settings for signed tree heads: the signing key, the directory that stores heads outside the
+ * database, and the signing interval. By default both are in the data directory, where the key is
+ * generated, readable only by its owner.
  *
- * @param seconds from one round of signing to the next
+ * @param seconds the interval between signing runs
  */
 public record Heads(Path key, Path folder, int seconds) {
   private static final int EVERY = 300;
   private static final int MOST = 3_600;
 
-  /** What the settings say, with a key that is there. */
+  /** Validates the settings and ensures that the key exists. */
   public static Heads by(Settings settings, Home home) throws CannotStart {
     return new Heads(key(settings, home), folder(settings, home.folder()), seconds(settings));
   }
 
-  /** Where the heads are kept outside the database, for the service on this home. */
+  /** Returns the external head directory for this data directory. */
   public static Path folder(Settings settings, Path home) {
     return settings
         .find("candour.heads.folder")
@@ -37,7 +37,7 @@ public record Heads(Path key, Path folder, int seconds) {
         .normalize();
   }
 
-  /** Where the key is, for the service on this home. */
+  /** Returns the path of the signing key for this data directory. */
   public static Path keyOf(Settings settings, Path home) {
     return settings
         .find("candour.heads.key")
@@ -45,7 +45,7 @@ public record Heads(Path key, Path folder, int seconds) {
         .orElse(home.resolve("keys").resolve("heads.pem"));
   }
 
-  /** What the application has to know. */
+  /** Returns the settings as application properties. */
   public Map<String, String> forTheApplication() {
     return Map.of(
         "candour.heads.key", key.toString(),

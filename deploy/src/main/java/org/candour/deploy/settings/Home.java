@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The folder that holds what must outlive a restart. One running service holds it at a time: the
- * lock goes with the process, however that ends. A home below the folder for temporary files is
- * refused, since whatever stands there may be deleted by anyone at any time.
+ * The directory holding all state that must survive a restart. A file lock, released however the
+ * process ends, limits it to one running service. A location under the system temporary directory
+ * is rejected, because its contents could be deleted at any time.
  */
 public final class Home implements AutoCloseable {
   private final Path folder;
@@ -25,7 +25,9 @@ public final class Home implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Makes the folder if need be, readable by its owner only, and takes it for this process. */
+  /**
+   * Creates the directory if necessary, restricts it to its owner and locks it for this process.
+   */
   public static Home take(Path wanted) throws CannotStart {
     Path folder = wanted.toAbsolutePath().normalize();
     refuseTemporary(folder);
@@ -40,7 +42,7 @@ public final class Home implements AutoCloseable {
     }
   }
 
-  /** Whether a service runs on a home. */
+  /** Returns whether a running service holds the directory's lock. */
   public static boolean isRunning(Path folder) throws CannotStart {
     Path file = folder.resolve("lock");
     if (!Files.exists(file)) {
@@ -53,12 +55,12 @@ public final class Home implements AutoCloseable {
     }
   }
 
-  /** The folder itself, without symbolic links. */
+  /** Returns the directory's real path, with symbolic links resolved. */
   public Path folder() {
     return folder;
   }
 
-  /** A folder inside the home, made if need be. */
+  /** Returns a subdirectory, creating it if necessary. */
   public Path folder(String name) throws CannotStart {
     try {
       return Files.createDirectories(folder.resolve(name));

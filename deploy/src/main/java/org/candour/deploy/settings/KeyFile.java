@@ -9,12 +9,15 @@ import java.security.KeyFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** A file that a start needs whole: found damaged only when it is used, it would say less. */
+/**
+ * Validates a key file at startup, where a damaged key can be reported more clearly than at first
+ * use.
+ */
 record KeyFile(Path file) {
   private static final String BEGINS = "-----BEGIN PRIVATE KEY-----";
   private static final String ENDS = "-----END PRIVATE KEY-----";
 
-  /** Refuses what is no Ed25519 key as a PKCS #8 file. */
+  /** Fails unless the file holds an Ed25519 private key in PKCS #8 PEM format. */
   void demandSigns() throws CannotStart, IOException {
     String text = text();
     int from = text.indexOf(BEGINS);
@@ -30,7 +33,7 @@ record KeyFile(Path file) {
     }
   }
 
-  /** Refuses what is no secret of so many bytes or more, in Base64. */
+  /** Fails unless the file holds a Base64-encoded secret of at least the given number of bytes. */
   void demandSecret(int bytes) throws CannotStart, IOException {
     try {
       if (Base64.getMimeDecoder().decode(text()).length < bytes) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The mail server that sends for this service. Without one no mail is sent. */
+/** Validates the SMTP settings. No email is sent if no server is configured. */
 public final class MailSettings {
   private static final String HOST = "candour.mail.host";
   private static final String PORT = "candour.mail.port";
@@ -23,13 +23,15 @@ public final class MailSettings {
 
   private MailSettings() {}
 
-  /** What the application has to know, whole; nothing where no mail server is named. */
+  /**
+   * Returns the complete application properties, which are empty if no mail server is configured.
+   */
   public static Map<String, String> forTheApplication(Settings settings) throws CannotStart {
     Optional<String> host = settings.find(HOST);
     if (host.isEmpty()) {
       return Map.of();
     }
-    settings.require("candour.address.public", HOST); // a mail leads to the page it is about
+    settings.require("candour.address.public", HOST); // emails link to the relevant page
     Map<String, String> all = new HashMap<>();
     all.put(HOST, host.get());
     all.put(PORT, Integer.toString(settings.port(PORT, SUBMISSION)));

@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How much room there is where a folder lies, or will lie. */
+/** Checks the free disk space for a directory, which need not exist yet. */
 public record Room(Path folder) {
   private static final long MEGABYTE = 1024L * 1024;
 
-  /** With less a database stops in the middle of what it writes. */
+  /** Below this, the database could fail in the middle of a write. */
   private static final long NEEDED = 50 * MEGABYTE;
 
-  /** With less somebody should make room soon. */
+  /** Below this, the operator is warned. */
   private static final long SCARCE = 1024 * MEGABYTE;
 
-  /** In bytes; all there can be where nobody says. */
+  /** Returns the free space in bytes, or {@code Long.MAX_VALUE} if it cannot be determined. */
   public long free() {
     Path there = folder.toAbsolutePath();
     while (!Files.exists(there) && there.getParent() != null) {
@@ -27,12 +27,12 @@ public record Room(Path folder) {
     }
   }
 
-  /** Nothing should be written any more. */
+  /** Returns whether there is too little space to write safely. */
   public boolean isFull() {
     return free() < NEEDED;
   }
 
-  /** Refuses a start on a full disk, and tells of one that is nearly full. */
+  /** Fails startup if the disk is full, and warns if it is nearly full. */
   public void demand() throws CannotStart {
     long free = free();
     String left = free / MEGABYTE + " MB are free where " + folder + " lies";

@@ -2,14 +2,14 @@ package org.candour.deploy.settings;
 
 import java.util.Map;
 
-/** How long it is kept what went out by mail and to other programs. */
+/** Validates the retention period for sent emails and webhook deliveries. */
 public final class SentSettings {
   private static final String KEPT = "candour.sent.kept";
   private static final int YEAR = 365;
 
   /**
-   * Nobody is reminded of the same thing again: what was told is looked up for so long. A policy
-   * may remind people 99 working days ahead.
+   * The minimum retention in days. The sent history prevents duplicate reminders, and a policy may
+   * remind up to 99 working days ahead.
    */
   private static final int LEAST = 180;
 
@@ -17,7 +17,7 @@ public final class SentSettings {
 
   private SentSettings() {}
 
-  /** What the application has to know: the days. */
+  /** Returns the retention period in days as an application property. */
   public static Map<String, String> forTheApplication(Settings settings) throws CannotStart {
     return Map.of(KEPT, Integer.toString(settings.number(KEPT, YEAR, LEAST, MOST)));
   }

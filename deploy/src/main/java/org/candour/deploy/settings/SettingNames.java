@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The names of all settings, to find one that was misspelt: nobody reads such a one, and the
- * service would run otherwise than whoever set it believes.
+ * The names of all settings, used to detect misspellings. A misspelt setting would otherwise be
+ * ignored silently.
  */
 public final class SettingNames {
-  /** Those of this service. The page about settings has the same. */
+  /** The service's own settings, matching the settings documentation. */
   public static final Set<String> OURS =
       Set.of(
           "candour.address",
@@ -58,7 +58,7 @@ public final class SettingNames {
           "candour.sign-in.fresh",
           "candour.sign-in.secret");
 
-  /** Those of commands, and of MicroProfile JWT, which the server reads itself. */
+  /** Settings for commands, and for MicroProfile JWT, which the application server reads itself. */
   private static final Set<String> OTHERS =
       Set.of(
           "candour.programs.secret",
@@ -80,14 +80,13 @@ public final class SettingNames {
 
   private SettingNames() {}
 
-  /** All of them. */
   public static Set<String> all() {
     Set<String> all = new TreeSet<>(OURS);
     all.addAll(OTHERS);
     return all;
   }
 
-  /** What was given under a name that begins like theirs and is none, as it was written. */
+  /** Returns the given names, as written, that have a known prefix but match no setting. */
   static Set<String> unknown(Set<String> properties, Map<String, String> environment) {
     Set<String> unknown = new TreeSet<>(properties);
     unknown.removeIf(name -> !name.matches(BEGIN) || all().contains(name));

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings by their MicroProfile Config names, read the way MicroProfile Config reads them, but
- * before there is a server to do it: a system property first, then the environment, where {@code
- * candour.db.url} may also be written {@code CANDOUR_DB_URL}. An empty value counts as absent.
+ * Reads settings by MicroProfile Config's rules, before the application server is available: system
+ * properties first, then the environment, where {@code candour.db.url} may also be written {@code
+ * CANDOUR_DB_URL}. An empty value counts as absent.
  */
 public final class Settings {
   private static final Pattern PUBLIC =
@@ -22,18 +22,17 @@ public final class Settings {
   private final Properties properties;
   private final Map<String, String> environment;
 
-  /** Settings from the given system properties and environment. */
   public Settings(Properties properties, Map<String, String> environment) {
     this.properties = properties;
     this.environment = Map.copyOf(environment);
   }
 
-  /** The settings that this process was started with. */
+  /** Returns the settings from this process's system properties and environment. */
   public static Settings ofThisProcess() {
     return new Settings(System.getProperties(), System.getenv());
   }
 
-  /** The value of a setting, if one was given. */
+  /** Returns a setting's value, if it is set. */
   public Optional<String> find(String name) {
     String inEnvironment = name.replaceAll("[^A-Za-z0-9]", "_");
     return given(properties.getProperty(name))
@@ -42,12 +41,12 @@ public final class Settings {
         .or(() -> given(environment.get(inEnvironment.toUpperCase(Locale.ROOT))));
   }
 
-  /** What was given under a name that is none of a setting's, though it begins like one. */
+  /** Returns the given names that have a known prefix but match no setting. */
   public Set<String> unknown() {
     return SettingNames.unknown(properties.stringPropertyNames(), environment);
   }
 
-  /** The value of a setting that must be given once {@code because} is. */
+  /** Returns a setting that is required because the setting {@code because} is set. */
   public String require(String name, String because) throws CannotStart {
     return find(name)
         .orElseThrow(
@@ -55,12 +54,12 @@ public final class Settings {
                 new CannotStart("Set " + name + ": it is needed because " + because + " is set."));
   }
 
-  /** A port number between 1 and 65535. */
+  /** Reads a port number from 1 to 65535. */
   public int port(String name, int otherwise) throws CannotStart {
     return number(name, "port number", otherwise, 1, 65_535);
   }
 
-  /** A number in these bounds. */
+  /** Reads an integer within the given inclusive bounds. */
   public int number(String name, int otherwise, int least, int most) throws CannotStart {
     return number(name, "number", otherwise, least, most);
   }
@@ -87,8 +86,8 @@ public final class Settings {
   }
 
   /**
-   * The address people reach the service by: encrypted, or on this computer only. What it is for
-   * stands with the application, which reads it by the same name.
+   * Validates and returns the service's public URL, which must use HTTPS unless it is a loopback
+   * address. The application reads the same setting itself.
    */
   public Optional<String> publicAddress() throws CannotStart {
     String name = "candour.address.public";
@@ -103,7 +102,7 @@ public final class Settings {
     return given;
   }
 
-  /** Yes or no, written {@code true} or {@code false}. */
+  /** Reads a boolean, written {@code true} or {@code false}. */
   public boolean yes(String name, boolean otherwise) throws CannotStart {
     String value = find(name).orElse(Boolean.toString(otherwise));
     if (!value.equals("true") && !value.equals("false")) {

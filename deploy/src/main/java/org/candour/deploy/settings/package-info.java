@@ -1,6 +1,5 @@
 /**
- * What the person who starts the service may set, and the home its data lives in. Imports java
- * only.
+ * The operator's settings, validated at launch, and the data directory. May depend only on the JDK.
  */
 @NullMarked
 package org.candour.deploy.settings;

@@ -15,8 +15,8 @@ import org.candour.casework.BehindThePages;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Does what goes on behind the pages: at once where somebody began it on this node, and every half
- * minute whatever another node or an earlier start has left.
+ * Runs queued background work: promptly for work started on this node, and every 30 seconds for
+ * work left by another node or an earlier process.
  */
 @ApplicationScoped
 public class Behind {
@@ -32,24 +32,23 @@ public class Behind {
   @SuppressWarnings("NullAway")
   private ManagedScheduledExecutorService executor;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Behind() {
     this.work = null;
   }
 
-  /** Does it by this. */
   @Inject
   public Behind(BehindThePages work) {
     this.work = work;
   }
 
-  /** From now on. */
+  /** Starts the schedule. */
   void begin() {
     var unused = executor.scheduleWithFixedDelay(this::once, PAUSE, PAUSE, TimeUnit.MILLISECONDS);
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private void once() {
     try {
       Deque<PartnershipId> turns = new ArrayDeque<>(work.begun());
@@ -57,7 +56,7 @@ public class Behind {
         lookedAt = System.nanoTime();
         work.everywhere().stream().filter(p -> !turns.contains(p)).forEach(turns::add);
       }
-      // one piece each in turn, so that a large partnership keeps no other waiting
+      // round robin, one unit each, so that a large partnership does not starve the others
       while (!turns.isEmpty()) {
         PartnershipId next = turns.remove();
         if (further(next)) {
@@ -69,7 +68,10 @@ public class Behind {
     }
   }
 
-  /** One partnership that fails keeps no other from its turn. */
+  /**
+   * Runs one unit of work. Catches exceptions so that one partnership's failure does not block the
+   * others.
+   */
   private boolean further(PartnershipId partnership) {
     try {
       return work.next(partnership, node);

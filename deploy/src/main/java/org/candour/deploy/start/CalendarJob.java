@@ -21,8 +21,8 @@ import org.candour.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the dates of open cases follow the calendar of their partnership, within seconds of a day
- * being closed, on one node at a time. What a stop leaves undone is done after the next start.
+ * Background job that recalculates the deadlines of open cases within seconds of a change to their
+ * partnership's calendar. Runs on one node at a time and resumes unfinished work after a restart.
  */
 @ApplicationScoped
 public class CalendarJob {
@@ -37,14 +37,13 @@ public class CalendarJob {
   @Resource @Nullable ManagedScheduledExecutorService executor;
   private @Nullable ScheduledFuture<?> rounds;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected CalendarJob() {
     this.again = null;
     this.round = null;
   }
 
-  /** Does it by these. */
   @Inject
   public CalendarJob(ReckonedAgain again, ComingRound round) {
     this.again = again;
@@ -63,7 +62,7 @@ public class CalendarJob {
     Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private void once() {
     try {
       again.turn(node, LEASE).forEach(this::partnership);
@@ -72,7 +71,7 @@ public class CalendarJob {
     }
   }
 
-  /** One partnership that fails keeps no other from its turn. */
+  /** Catches exceptions so that one partnership's failure does not block the others. */
   private void partnership(PartnershipId p) {
     try {
       List<String> cases = again.next(p, "");
@@ -88,7 +87,10 @@ public class CalendarJob {
     }
   }
 
-  /** One case that fails keeps no other waiting; it is found again in the next round. */
+  /**
+   * Catches exceptions so that one case does not block the others. A failed case is retried in the
+   * next run.
+   */
   private void reckon(PartnershipId p, String id) {
     try {
       again.reckon(p, id);

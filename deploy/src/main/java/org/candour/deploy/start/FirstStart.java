@@ -19,8 +19,8 @@ import org.candour.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Opens at each start what the settings name and is not open yet. A demonstration opens every
- * partnership that is shipped, with its invented people and cases.
+ * Runs at every start: provisions the configured partnerships that do not exist yet and starts
+ * background jobs. In demo mode it provisions all bundled partnerships with demo users and cases.
  */
 @ApplicationScoped
 public class FirstStart {
@@ -35,7 +35,7 @@ public class FirstStart {
   private final Casework casework;
   private final AfterRestore restore;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected FirstStart() {
     this.config = null;
@@ -47,7 +47,6 @@ public class FirstStart {
     this.restore = null;
   }
 
-  /** Opens by these settings. */
   @Inject
   public FirstStart(
       Config config,
@@ -81,7 +80,9 @@ public class FirstStart {
     behind.begin();
   }
 
-  /** What lists of cases go by, for cases that an earlier release opened without it. */
+  /**
+   * Backfills the case access projection used by lists, for cases created by an earlier release.
+   */
   private void derive(PartnershipId partnership) {
     try {
       int cases = casework.partnerships().deriveOpenings(partnership);
@@ -89,14 +90,14 @@ public class FirstStart {
         LOG.info(() -> "derived for " + partnership + " who may open " + cases + " cases");
       }
     } catch (RuntimeException e) {
-      // one partnership whose framework cannot be read does not stop the others
+      // an unreadable framework in one partnership must not stop the others
       LOG.log(Level.SEVERE, "who may open the cases of " + partnership + " was not derived", e);
     }
   }
 
   /**
-   * Another node that starts at the same time may be first, and a first start is too slow for the
-   * time in which a race is usually run again. To open what is open changes nothing.
+   * Retries on a write conflict with another node that is starting, because provisioning takes
+   * longer than the usual transaction retry window. Provisioning is idempotent.
    */
   private void openBesideOthers() {
     for (int left = TIMES; left > 1; left--) {

@@ -25,7 +25,7 @@ public class Hourly {
   private static final Logger LOG = Logger.getLogger(Hourly.class.getName());
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** A little less than an hour, so that the same node may do it again. */
+  /** Slightly under an hour, so that the lease has expired by the next run. */
   private static final Duration LEASE = Duration.ofMinutes(55);
 
   private final String node = UUID.randomUUID().toString();
@@ -37,7 +37,7 @@ public class Hourly {
   @SuppressWarnings("NullAway")
   private ManagedScheduledExecutorService executor;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Hourly() {
     this.round = null;
@@ -45,7 +45,6 @@ public class Hourly {
     this.kept = null;
   }
 
-  /** Does it by this. */
   @Inject
   public Hourly(ComingRound round, Casework casework, Config config) {
     this.round = round;
@@ -53,7 +52,7 @@ public class Hourly {
     this.kept = Duration.ofDays(config.getValue("candour.sent.kept", Long.class));
   }
 
-  /** At once, so that the first page knows of it, and from now on. */
+  /** Runs once immediately, so that the first page served is up to date, and then every hour. */
   void begin() {
     once();
     var unused =
@@ -61,7 +60,7 @@ public class Hourly {
             this::once, HOUR.toMinutes(), HOUR.toMinutes(), TimeUnit.MINUTES);
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private void once() {
     try {
       round.turn(node, LEASE).forEach(this::derive);
@@ -71,7 +70,7 @@ public class Hourly {
     }
   }
 
-  /** One partnership that fails keeps no other from its turn. */
+  /** Catches exceptions so that one partnership's failure does not block the others. */
   private void derive(PartnershipId partnership) {
     try {
       casework.erasureCleanup().run(partnership);

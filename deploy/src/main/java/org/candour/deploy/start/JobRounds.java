@@ -12,7 +12,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Does the work of one job again and again, from its start until the service stops. */
+/** Runs one background job repeatedly until the service stops. */
 @Dependent
 public class JobRounds {
   private static final Logger LOG = Logger.getLogger(JobRounds.class.getName());
@@ -21,9 +21,9 @@ public class JobRounds {
   private @Nullable ScheduledFuture<?> going;
 
   /**
-   * Begins, with such a pause before each round.
+   * Starts the schedule, with the given delay before each run.
    *
-   * @param failed what is said in the log of a round that fails
+   * @param failed the message logged when a run fails
    */
   public void begin(Duration pause, Runnable round, String failed) {
     going =
@@ -33,7 +33,7 @@ public class JobRounds {
                 () -> tried(round, failed), pause.toSeconds(), pause.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** A task that throws is never run again, so that nothing is thrown out of it. */
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
   private static void tried(Runnable round, String failed) {
     try {
       round.run();

@@ -11,16 +11,16 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * The first people of partnerships on this service, by the setting {@code candour.operators}: they
- * hold a post of the business unit and appoint the others.
+ * A partnership's first administrator, from the {@code candour.operators} setting. They receive a
+ * post in the business unit and appoint the other people.
  *
- * @param person as the sign-in knows them, the token's {@code sub}
+ * @param person the {@code sub} claim of their token
  */
 public record Operators(PartnershipId partnership, PersonId person, String name) {
   private static final Pattern ONE =
       Pattern.compile("([a-z][a-z0-9-]{1,39})=(\\S{1,80})(?: (.+))?");
 
-  /** One entry of the setting: {@code partnership=person Name of the person}. */
+  /** Parses one entry of the setting: {@code partnership=person Name of the person}. */
   public static Operators of(String setting) {
     Matcher one = ONE.matcher(setting.strip());
     if (!one.matches()) {
@@ -34,7 +34,7 @@ public record Operators(PartnershipId partnership, PersonId person, String name)
     return new Operators(new PartnershipId(one.group(1)), new PersonId(one.group(2)), name.strip());
   }
 
-  /** What they hold by this framework. */
+  /** Returns their appointment to the framework's first business unit post. */
   Holder holding(Framework framework) {
     Post post =
         framework.posts().values().stream()
@@ -47,9 +47,7 @@ public record Operators(PartnershipId partnership, PersonId person, String name)
     return Holder.ofPost(person, name, agency(framework, post), post.id());
   }
 
-  /**
-   * The agency of the post; a post of no agency is hosted by the council, or by the first agency.
-   */
+  /** Returns the post's agency, defaulting to the local authority or else the first agency. */
   private static String agency(Framework framework, Post post) {
     List<String> agencies =
         framework.agencies().values().stream()

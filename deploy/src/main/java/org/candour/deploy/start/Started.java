@@ -2,12 +2,14 @@ package org.candour.deploy.start;
 
 import jakarta.servlet.http.HttpServlet;
 
-/** The last part of the application to start: only then can it answer people. */
+/**
+ * A marker servlet that is initialised last, to signal that the application is ready for requests.
+ */
 public class Started extends HttpServlet {
   private static final long serialVersionUID = 1L;
   private static volatile boolean there;
 
-  /** Whether all of it has started. */
+  /** Returns whether startup has finished. */
   public static boolean isThere() {
     return there;
   }

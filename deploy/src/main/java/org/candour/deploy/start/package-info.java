@@ -1,4 +1,4 @@
-/** What happens at each start, and every hour after it. Runs inside the server. */
+/** Startup tasks and periodic background jobs, running inside the application server. */
 @NullMarked
 package org.candour.deploy.start;
 

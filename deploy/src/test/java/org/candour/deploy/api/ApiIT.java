@@ -38,7 +38,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-@DisplayName("The interface as another program meets it")
+@DisplayName("The REST API as a client sees it")
 @ExtendWith(ArquillianExtension.class)
 class ApiIT {
   private static final String MK = "/partnerships/mk-together";
@@ -89,7 +89,7 @@ class ApiIT {
         .issue(new PersonId(person), when);
   }
 
-  // --- what is answered fits the description ---
+  // --- responses match the OpenAPI specification ---
 
   @Test
   void every_reading_fits_its_schema() {
@@ -300,7 +300,7 @@ class ApiIT {
     dudley.post(at, said).must(404);
   }
 
-  /** Whether the audit is on some page of what somebody owes. */
+  /** Checks whether the audit appears on any page of this user's work list. */
   private static boolean audits(Client somebody) {
     int pages = 1;
     for (int page = 1; page <= pages; page++) {
@@ -467,7 +467,7 @@ class ApiIT {
     scrutineer.get(MK + "/cases/" + reference).must(200);
     scrutineer.get(DUDLEY + "/scrutiny").must(404);
     scrutineer.get(MK + "/scrutiny?from=2026-02-30").must(400);
-    team.get("/scrutiny").must(404); // it runs a partnership, and sees that one's reviews
+    team.get("/scrutiny").must(404); // the business unit sees only its own partnership's reviews
     team.get(MK + "/scrutiny", "ScrutinyReviews");
     as("helen-marsh").get(MK + "/scrutiny").must(404);
   }
@@ -492,7 +492,7 @@ class ApiIT {
             + ", 'text': 'It is asked today.'}";
     scrutineer.post(of, answer).must(403);
     team.post(of, answer).must(200);
-    team.post(of, answer).must(422); // it has been answered
+    team.post(of, answer).must(422); // already answered
     team.post(of, answer.replace("'place': ", "'place': 9")).must(422);
   }
 
@@ -544,7 +544,7 @@ class ApiIT {
     as("helen-marsh").get(samples).must(404);
     scrutineer.post(DUDLEY + "/scrutiny/samples", draw).must(404);
     scrutineer.get(DUDLEY + "/scrutiny/samples").must(404);
-    scrutineer.get(samples + "/1").must(404); // an entry about people
+    scrutineer.get(samples + "/1").must(404); // this entry is about people, not a sample
     scrutineer.get(samples + "/nothing").must(404);
     String nothing = draw.replace("2099-12-31", "2020-01-02");
     assertTrue(
@@ -579,7 +579,7 @@ class ApiIT {
             .reasons());
   }
 
-  // --- who asks ---
+  // --- authentication and tenancy ---
 
   @Test
   void a_token_that_does_not_hold_is_no_token() throws Exception {
@@ -669,7 +669,7 @@ class ApiIT {
     assertEquals(unknown, as("nobody-at-all").get(MK).must(404).body());
   }
 
-  // --- who has opened a case ---
+  // --- the access log ---
 
   @Test
   void who_has_opened_a_case_is_kept_for_those_who_answer_for_it() {
@@ -682,14 +682,14 @@ class ApiIT {
     assertEquals(
         java.util.Set.of("readings", "journal", "case"),
         java.util.Set.copyOf(all.path("readings").findValuesAsText("what")));
-    // within a minute they are in no order
+    // entries within one minute are unordered
     assertTrue(
         all.path("readings").findValuesAsText("name").contains("Imran Qureshi"), all::toString);
     long bySusan =
         all.path("readings").findValuesAsText("name").stream()
             .filter("Susan Bright"::equals)
             .count();
-    assertTrue(bySusan == 1 || bySusan == 2, all::toString); // two, where a minute went by between
+    assertTrue(bySusan == 1 || bySusan == 2, all::toString); // two if the minute changed in between
     assertTrue(
         all.path("readings").findValuesAsText("capacity").stream()
             .anyMatch(c -> c.contains("Scrutineer")),
@@ -730,7 +730,7 @@ class ApiIT {
     assertTrue(told, all::toString);
   }
 
-  // --- what is sent ---
+  // --- request parsing ---
 
   @Test
   void what_cannot_be_read_says_where() {
@@ -800,7 +800,7 @@ class ApiIT {
     team.get(MK + "/cases/" + reference(team, MK, 0) + "?knownAt=yesterday").must(400);
   }
 
-  // --- what is asked ---
+  // --- commands and queries ---
 
   @Test
   void what_the_framework_does_not_know_is_refused_with_every_reason() {
@@ -952,7 +952,10 @@ class ApiIT {
     assertEquals(before.header("ETag"), after.header("ETag"));
   }
 
-  /** At one moment, since a reason why something may not be done yet can name the minute. */
+  /**
+   * Pins the request to one instant, because a reason why an act is too early can mention the
+   * minute.
+   */
   private static String asNow() {
     return "knownAt=" + Instant.now();
   }
@@ -1076,7 +1079,7 @@ class ApiIT {
     assertTrue(asked(council, reference).isMissingNode());
   }
 
-  /** What somebody is asked about the record of a meeting on this case. */
+  /** Returns this user's pending confirmation of a meeting record on this case. */
   private static JsonNode asked(Client who, String reference) {
     for (JsonNode one : who.get(DUDLEY + "/work", "Work").body().path("toConfirm")) {
       if (one.path("reference").asText().equals(reference)) {
@@ -1177,7 +1180,9 @@ class ApiIT {
     assertEquals("attendance-corrected", lastEntry(reference).path("kind").asText());
   }
 
-  /** What somebody gets of a case where it is closed to them: the same as of no such case. */
+  /**
+   * Asserts that a user without access to the case gets the same response as for an unknown case.
+   */
   private void findsNothing(Client who, String reference) {
     for (String at : List.of("", "/journal", "/access", "/export")) {
       JsonNode there = who.get(MK + "/cases/" + reference + at).must(404).body();
@@ -1307,9 +1312,9 @@ class ApiIT {
     return at;
   }
 
-  // --- what these tests stand on ---
+  // --- helpers ---
 
-  /** A report of a decision: it is kept whether or not the meeting was quorate. */
+  /** A report of a decision, which is recorded whether or not the meeting was quorate. */
   // --- people ---
 
   private static final String ENTRIES = DUDLEY + "/people/entries";
@@ -1318,7 +1323,7 @@ class ApiIT {
     return who.post(ENTRIES, json, headers);
   }
 
-  /** Adds an invented person who works for the police; answers with the id of the appointment. */
+  /** Adds a fictional person who works for the police and returns the id of the appointment. */
   private String worksForThePolice(String sub) {
     people(dudley, "{'do':'name-person','person':'" + sub + "','name':'Invented Person'}")
         .must(200);

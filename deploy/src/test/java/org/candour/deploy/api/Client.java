@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/** A program that uses the interface with one token, and holds every answer to its schema. */
+/** A REST API client that uses one token and validates every response against its schema. */
 public final class Client {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -34,13 +34,13 @@ public final class Client {
     this.schemas = schemas;
   }
 
-  /** An answer: its status, its headers and its body. */
+  /** An HTTP response with its status, headers and parsed body. */
   public record Answer(int status, HttpResponse<String> whole, JsonNode body) {
     public String header(String name) {
       return whole.headers().firstValue(name).orElse("");
     }
 
-    /** The reasons, one a line: field, then what it says. */
+    /** Returns the reasons, one per line: the field, then the message. */
     public String reasons() {
       StringBuilder all = new StringBuilder();
       body.path("reasons")
@@ -69,12 +69,15 @@ public final class Client {
     return send(request(path).GET());
   }
 
-  /** With pairs of header name and value. */
+  /** Sends a GET with alternating header names and values. */
   public Answer getWith(String path, String... headers) {
     return send(request(path).headers(headers).GET());
   }
 
-  /** A post; a pair of header name and value may follow, and quotation marks may be single. */
+  /**
+   * Sends a POST, optionally with alternating header names and values. The JSON may use single
+   * quotation marks.
+   */
   public Answer post(String path, String json, String... headers) {
     HttpRequest.Builder request =
         request(path)
@@ -86,7 +89,6 @@ public final class Client {
     return send(request);
   }
 
-  /** A post of a document in YAML. */
   public Answer postYaml(String path, String yaml) {
     return send(
         request(path)

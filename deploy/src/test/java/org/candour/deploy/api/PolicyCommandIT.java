@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands as somebody types them, on the shipped folder and a service that runs. */
+/** Runs the commands as a user would, with the packaged distribution and a running service. */
 @Tag("long")
 @DisplayName("A policy that is kept in files")
 @ExtendWith(SharedService.class)
@@ -103,7 +103,7 @@ class PolicyCommandIT {
     ben.post(proposal + "/answer", "{'answer': 'approve', 'sha256': '" + sha256 + "'}").must(200);
     policy(1, "To undo it on purpose, add --undo.", "propose", same, "--from", "2098-06-01");
     assertEquals(before.path("drafts").size() + 1, drafts().path("drafts").size());
-    // so that others who use this service go by what they know
+    // so that other tests sharing this service still get the policy they expect
     fiona.post(OURS + "/frameworks/" + version + "/withdrawal", "{'reason': 'A test.'}").must(200);
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The schemas of the interface's description, as it is served. */
+/** The schemas of the OpenAPI specification that the service serves. */
 public final class Schemas {
   private static final ObjectMapper JSON = new ObjectMapper();
   private final JsonNode components;
@@ -19,7 +19,7 @@ public final class Schemas {
     this.components = JSON.valueToTree(document).path("components");
   }
 
-  /** What is wrong with this answer by the schema of this name. */
+  /** Validates a response against the named schema and returns the errors. */
   List<String> wrongWith(String schema, JsonNode answer) {
     JsonNode root =
         JSON.createObjectNode()

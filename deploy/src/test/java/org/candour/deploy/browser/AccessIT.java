@@ -32,7 +32,7 @@ class AccessIT extends BrowserTest {
     return aCase.substring(aCase.lastIndexOf('/') + 1);
   }
 
-  /** Whether any list, count or meeting of the person who is signed in speaks of the case. */
+  /** Checks whether any list, count or meeting visible to the signed-in user mentions the case. */
   private static boolean isSpokenOf(Visitor v, String aCase, String... more) {
     String reference = reference(aCase);
     v.open("/cases?text=" + reference);

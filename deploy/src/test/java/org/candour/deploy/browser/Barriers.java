@@ -10,21 +10,21 @@ import com.microsoft.playwright.Page;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What keeps somebody from using a page, as far as a checker finds it (axe-core). */
+/** Finds accessibility violations on a page with axe-core. */
 public final class Barriers {
   private static final List<String> RULES =
       List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice");
 
   private Barriers() {}
 
-  /** Fails with every one that is found on the page, which has to run scripts. */
+  /** Fails with every violation found. The page must have JavaScript enabled. */
   public static void assertNone(Page page) {
     AxeRunOptions onlyViolations = new AxeRunOptions();
     onlyViolations.setResultTypes(List.of("violations"));
     List<Rule> found =
         new AxeBuilder(page)
             .setLegacyMode(
-                true) // else all that it looked at goes to and fro, and no page has frames
+                true) // otherwise every inspected node is sent back and forth; no page has frames
             .options(onlyViolations)
             .withTags(RULES)
             .analyze()

@@ -6,7 +6,10 @@ import org.candour.deploy.launch.SharedService;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** One browser for all browser tests, and one running service for those that bring none. */
+/**
+ * A JUnit extension that provides one browser for all browser tests, and one running service for
+ * those without their own.
+ */
 final class BrowserExtension implements BeforeAllCallback {
   private static final OfTheProcess<Chromium> CHROMIUM = new OfTheProcess<>(Chromium::start);
 

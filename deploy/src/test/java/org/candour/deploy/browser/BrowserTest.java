@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What every browser test begins with: pages of the running service, in a browser that has signed
- * in as nobody yet. Each test has its own cookies; all of them share one service and its data.
+ * The base class of browser tests. It opens pages of the running service in a browser that is not
+ * signed in. Each test has its own cookies, but all share one service and its data.
  */
 @ExtendWith(BrowserExtension.class)
 public abstract class BrowserTest {
@@ -21,39 +21,39 @@ public abstract class BrowserTest {
 
   private final List<BrowserContext> opened = new ArrayList<>();
 
-  /** Where the service is. */
+  /** Returns the base URL of the service. */
   protected static URI address() {
     return BrowserExtension.service().address();
   }
 
-  /** What the service has written into its logs. */
+  /** Returns the service's log output. */
   protected static String log() {
     return BrowserExtension.service().log();
   }
 
-  /** A page at the width of a desk. */
+  /** Opens a page at desktop width. */
   protected Page page() {
     return open(new Browser.NewContextOptions().setViewportSize(1280, 900));
   }
 
-  /** A page at the width of a small telephone. */
+  /** Opens a page at the width of a small phone. */
   protected Page narrowPage() {
     return open(new Browser.NewContextOptions().setViewportSize(375, 800));
   }
 
-  /** A page in a browser that runs no scripts. */
+  /** Opens a page with JavaScript disabled. */
   protected Page pageWithoutJavaScript() {
     return open(
         new Browser.NewContextOptions().setViewportSize(1280, 900).setJavaScriptEnabled(false));
   }
 
-  /** Signs in as the invented person of that name, by the sign-in page. */
+  /** Signs in through the sign-in page as the demo user with this name. */
   protected void signIn(Page page, String name) {
     page.navigate("/sign-in");
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
   }
 
-  /** A picture of the whole page in {@code target/screenshots}, for somebody who asks for them. */
+  /** Saves a full-page screenshot in {@code target/screenshots}, if screenshots are enabled. */
   protected void screenshot(Page page, String name) {
     if (Boolean.getBoolean("candour.screenshots")) {
       page.screenshot(
@@ -63,7 +63,7 @@ public abstract class BrowserTest {
     }
   }
 
-  /** Fails with every barrier that the checker finds on the page, which has to run scripts. */
+  /** Fails with every accessibility violation found. The page must have JavaScript enabled. */
   protected void assertNoBarriers(Page page) {
     Barriers.assertNone(page);
   }
@@ -73,12 +73,12 @@ public abstract class BrowserTest {
     opened.forEach(BrowserContext::close);
   }
 
-  /** A page at the width of a desk, of another service than the one that all share. */
+  /** Opens a page at desktop width on a service other than the shared one. */
   protected Page pageOf(URI service) {
     return pageOf(service, true);
   }
 
-  /** The same in a browser that runs scripts or does not. */
+  /** Opens a page on another service, with or without JavaScript. */
   protected Page pageOf(URI service, boolean scripts) {
     return open(
         new Browser.NewContextOptions().setViewportSize(1280, 900).setJavaScriptEnabled(scripts),

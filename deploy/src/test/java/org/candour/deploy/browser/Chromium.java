@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Debian's Chromium without a window, which needs half the processor of the whole browser; {@code
- * CANDOUR_CHROMIUM} names another. No browser is ever downloaded.
+ * Debian's headless Chromium, which needs half the CPU of the full browser. {@code
+ * CANDOUR_CHROMIUM} selects another executable. No browser is ever downloaded.
  */
 public final class Chromium implements AutoCloseable {
   private static final List<String> FLAGS =
@@ -30,7 +30,6 @@ public final class Chromium implements AutoCloseable {
     this.browser = browser;
   }
 
-  /** Starts it. */
   public static Chromium start() {
     Path program =
         Path.of(
@@ -52,12 +51,11 @@ public final class Chromium implements AutoCloseable {
                 new BrowserType.LaunchOptions()
                     .setExecutablePath(program)
                     .setArgs(FLAGS)
-                    // root cannot start it otherwise
+                    // required to start it as root
                     .setChromiumSandbox(!System.getProperty("user.name").equals("root"))
                     .setTimeout(120_000)));
   }
 
-  /** The browser, to open pages in. */
   public Browser browser() {
     return browser;
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What was wrong, or is wanted besides, can be put right on the pages:")
+@DisplayName("Corrections and additions on the pages:")
 class CorrectionsIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(
@@ -27,7 +27,7 @@ class CorrectionsIT extends BrowserTest {
     return v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(3), FACTS);
   }
 
-  /** The link at the entry with this title. */
+  /** Returns the correction link of the entry with this title. */
   private static Locator correct(Page page, String title) {
     return page.locator(".moj-timeline__item:has(h2:has-text('" + title + "')) + .app-policy a")
         .first();

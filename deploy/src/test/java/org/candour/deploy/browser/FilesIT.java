@@ -68,7 +68,7 @@ class FilesIT extends BrowserTest {
     v.findsNothing(aCase + "/files");
   }
 
-  /** With its referral and its files, of which none can be printed. */
+  /** Makes a pack of the case with its referral and its files, none of which can be printed. */
   private void isPacked(Page page, Visitor v, String aCase) throws IOException {
     page.navigate(aCase + "/papers");
     page.getByText("Pack for reading").first().click();

@@ -11,8 +11,8 @@ import org.candour.time.Civil;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A browser does not send a form again: it shows an error of its own instead of the page. */
-@DisplayName("Whoever goes back to the answer to a form")
+/** Browsers do not resubmit a form on Back; they show their own error instead of the page. */
+@DisplayName("A user who navigates back to a form's response")
 class GoingBackIT extends BrowserTest {
 
   @Test
@@ -62,7 +62,7 @@ class GoingBackIT extends BrowserTest {
     assertEquals("14", page.locator("[name='starts-day']").inputValue());
   }
 
-  /** Nobody else who uses this service closes it. */
+  /** Returns a Monday that no other test on the shared service closes. */
   private static LocalDate monday() {
     return LocalDate.now(Civil.LONDON)
         .plusDays(500)

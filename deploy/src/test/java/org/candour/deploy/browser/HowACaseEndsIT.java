@@ -21,7 +21,10 @@ class HowACaseEndsIT extends BrowserTest {
           "seriously-harmed", "yes",
           "looked-after", "no");
 
-  /** Called so: what is sent again as it was leads to the case that there is. */
+  /**
+   * Refers a case for the named child. Names must differ, because an identical referral leads to
+   * the existing case.
+   */
   private static String referred(Visitor v, String child) {
     Map<String, String> facts = new LinkedHashMap<>(FACTS);
     facts.put("child-name", child);

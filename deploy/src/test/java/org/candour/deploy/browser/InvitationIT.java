@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** From an address to somebody at work, by a service with a mail server. */
+/** Covers the flow from an email address to a working user, on a service with a mail server. */
 @Tag("long")
 @DisplayName("A new colleague")
 class InvitationIT extends BrowserTest {
@@ -45,7 +45,7 @@ class InvitationIT extends BrowserTest {
     mails.stop();
   }
 
-  /** The link in the newest mail to this address, once so many have come. */
+  /** Waits for this many emails to the address and returns the link in the newest. */
   private static String link(String address, int number) throws Exception {
     long end = System.currentTimeMillis() + PATIENCE;
     while (System.currentTimeMillis() < end) {

@@ -20,7 +20,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Lists, letters and notes of one's own, on the pages")
+@DisplayName("Lists, letters and private notes, on the pages")
 class ListsIT extends BrowserTest {
 
   private static String refers(Visitor v, String name) {
@@ -39,7 +39,7 @@ class ListsIT extends BrowserTest {
             "worked-together", "yes"));
   }
 
-  /** Takes what the page offers, and reads it as another program does. */
+  /** Downloads the page's spreadsheet and reads it with an independent library. */
   private static List<List<String>> taken(Page page, int sheet) throws IOException {
     Download download =
         page.waitForDownload(() -> page.getByText("Download as a spreadsheet").first().click());

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A meeting can be another day, or not at all, and says what stands against it:")
+@DisplayName("A meeting can be rescheduled or cancelled, and shows objections:")
 class MeetingChangesIT extends BrowserTest {
   private final LocalDate today = LocalDate.now(ZoneId.of("Europe/London"));
 

@@ -12,7 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** From “Open a partnership” to its first referral, by two people in two browsers. */
+/**
+ * Covers the flow from “Open a partnership” to the first referral, with two users in two browsers.
+ */
 @DisplayName("A new partnership")
 class NewPartnershipIT extends BrowserTest {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
@@ -34,7 +36,7 @@ class NewPartnershipIT extends BrowserTest {
           robin
               .page()
               .locator("input[name='" + one.getKey() + "'][value='" + one.getValue() + "']");
-      if (choice.count() > 0) { // what there is one of is not asked
+      if (choice.count() > 0) { // a choice with only one option is not asked
         choice.check(FORCED);
         fields.incrementAndGet();
       }

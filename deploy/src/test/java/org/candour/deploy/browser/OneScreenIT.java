@@ -11,7 +11,7 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Of the invented cases it is the one whose page is the longest. */
+/** Measures the demo case with the longest page. */
 @DisplayName("The page of a case")
 class OneScreenIT extends BrowserTest {
   private static final int SCREEN = 800;

@@ -21,18 +21,18 @@ import org.junit.jupiter.api.Test;
 class PagesIT extends BrowserTest {
   private static final String DOORS = "section.app-door:not([aria-labelledby='p-service'])";
 
-  /** Whether the checker is to look at every page in every partnership. */
+  /** Whether to run the accessibility checker on every page of every partnership. */
   private static final boolean EVERYWHERE =
       System.getProperty("candour.barriers", "").equals("whole");
 
-  /** Signs in as the first person listed for the partnership of this place in the list. */
+  /** Signs in as the first person listed for the partnership at this index. */
   private static void enter(Page page, int partnership) {
     page.navigate("/sign-in");
     page.locator(DOORS).nth(partnership).locator("button").first().click();
     page.waitForURL("**/work");
   }
 
-  /** Every page that a partnership has for somebody who looks around. */
+  /** Returns every page that a user browsing the partnership can reach. */
   private static List<String> pages(Page page) {
     String base = page.url().replaceAll("/work.*", "");
     List<String> all =
@@ -110,7 +110,7 @@ class PagesIT extends BrowserTest {
     assertNoBarriers(looked);
   }
 
-  /** Somebody whom no other test keeps signed in. */
+  /** Signs in as a user whom no other test keeps signed in. */
   private static void last(Page page) {
     page.navigate("/sign-in");
     page.locator(DOORS).nth(2).locator("button").last().click();
@@ -137,8 +137,8 @@ class PagesIT extends BrowserTest {
   }
 
   /**
-   * The checker takes its time: after the first partnership it looks at one more page of each kind,
-   * and at none of those that are the same in each partnership.
+   * Samples pages because the checker is slow. After the first partnership it checks one more page
+   * of each kind, and none of the pages that are the same in every partnership.
    */
   private static boolean looks(String path, Map<String, Integer> seen) {
     String kind =
@@ -262,7 +262,7 @@ class PagesIT extends BrowserTest {
       screenshot(page, "case");
     }
 
-    /** Answers every question with its first answer, a fixed day or some words. */
+    /** Answers every question with its first option, a fixed date or some text. */
     private void fill(Page page) {
       page.locator("#agency")
           .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(1));

@@ -9,11 +9,11 @@ import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The people of a partnership are kept on its pages:")
+@DisplayName("The people of a partnership are managed on its pages:")
 class PeopleIT extends BrowserTest {
   private static final LocalDate TODAY = Visitor.weekdaysAgo(0);
 
-  /** Adds a person by the form; ends on their page. */
+  /** Adds a person through the form and ends on their page. */
   private static String adds(Page page, Visitor v, String name) {
     String sub = "p-" + UUID.randomUUID();
     v.open("/people");
@@ -188,7 +188,7 @@ class PeopleIT extends BrowserTest {
     screenshot(seen, "people-erase-choose");
   }
 
-  /** This service sends no mail, so the link is shown once. */
+  /** This service sends no email, so the link is shown once on the page. */
   @Test
   void somebody_is_invited_by_a_link_to_hand_over_and_the_post_is_found_by_a_word() {
     Page page = pageWithoutJavaScript();

@@ -23,9 +23,9 @@ class PolicyDraftIT extends BrowserTest {
   }
 
   /**
-   * The whole way.
+   * Runs the whole flow.
    *
-   * @param looks whether each page is looked at too, which takes scripts
+   * @param looks whether to check each page too, which needs JavaScript
    */
   private void flow(Page page, LocalDate from, boolean looks) {
     Visitor v = new Visitor(page, "stockport");
@@ -70,7 +70,7 @@ class PolicyDraftIT extends BrowserTest {
     v.says("will not take effect");
   }
 
-  /** So that nobody else who uses this service works by it. */
+  /** Returns a date so far ahead that no other test on the shared service uses the new version. */
   private static LocalDate far() {
     return LocalDate.now(Civil.LONDON).plusDays(600);
   }

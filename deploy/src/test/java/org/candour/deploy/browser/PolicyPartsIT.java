@@ -22,7 +22,7 @@ class PolicyPartsIT extends BrowserTest {
     return v;
   }
 
-  /** Finds a sentence and opens the form behind it. */
+  /** Searches for a sentence and opens its form. */
   private static void finds(Page page, Visitor v, String words, String sentence) {
     v.open("/policy/draft/chapters");
     page.locator("#q").fill(words);

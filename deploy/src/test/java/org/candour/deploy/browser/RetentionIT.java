@@ -18,8 +18,10 @@ import org.candour.deploy.launch.FrontDoor;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** No shipped policy says how long records are kept, so it is said in a draft and tried. */
-@DisplayName("On the pages a case that is past its time")
+/**
+ * No bundled policy sets a retention period, so the test sets one in a draft and uses a sandbox.
+ */
+@DisplayName("On the pages a case that is past its retention period")
 class RetentionIT extends BrowserTest {
   private static final String MK = "/partnerships/mk-together";
   private static final Map<String, String> FACTS =
@@ -31,7 +33,9 @@ class RetentionIT extends BrowserTest {
           "seriously-harmed", "yes",
           "looked-after", "no");
 
-  /** The id of a sandbox whose policy keeps cases without a review for a month. */
+  /**
+   * Creates a sandbox whose policy retains cases without a review for a month, and returns its id.
+   */
   private String sandbox(Page page, Visitor v) {
     v.beginsDraft();
     v.open("/policy/draft/part?at=retention.cases%20without%20a%20review");

@@ -9,13 +9,13 @@ import org.candour.deploy.launch.DatabaseClient;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How often the case is assessed meanwhile, {@code ShortWayTest} of the core counts. */
+/** Counts transactions. {@code ShortWayTest} in the core counts the assessments. */
 @DisplayName("To record a step and show the case again")
 class ShortWayIT extends BrowserTest {
 
   private static final int MOST = 5;
 
-  /** Tried some times: now and then the service has something of its own to do meanwhile. */
+  /** Tries several times, because background work sometimes adds transactions. */
   @Test
   void takes_at_most_five_transactions() {
     Visitor v = new Visitor(page(), "stockport");

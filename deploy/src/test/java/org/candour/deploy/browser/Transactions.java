@@ -2,7 +2,10 @@ package org.candour.deploy.browser;
 
 import org.candour.deploy.launch.DatabaseClient;
 
-/** Counts the transactions of a running service, by its database's own count of how they end. */
+/**
+ * Counts the transactions of a running service, using the database's own counters of ended
+ * transactions.
+ */
 record Transactions(DatabaseClient database) {
   private static final String QUESTION =
       "select sum(variable_value) from information_schema.global_status"

@@ -15,11 +15,11 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
 
-/** Somebody at a browser who does what the pages of one partnership offer, one form at a time. */
+/** A page driver: a browser user who works through one partnership's pages, one form at a time. */
 public record Visitor(Page page, String partnership) {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
 
-  /** So many weekdays before today, in London. */
+  /** Returns the date this many weekdays before today, in London. */
   public static LocalDate weekdaysAgo(int count) {
     LocalDate day = LocalDate.now(ZoneId.of("Europe/London"));
     for (int left = count; left > 0; ) {
@@ -29,7 +29,7 @@ public record Visitor(Page page, String partnership) {
     return day;
   }
 
-  /** Signs in as another person; each of them sees what their own posts and seats allow. */
+  /** Signs in as another person, who sees only what their own posts and seats allow. */
   public void becomes(String name) {
     page.navigate("/sign-in");
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
@@ -40,14 +40,14 @@ public record Visitor(Page page, String partnership) {
     assertEquals(200, page.navigate("/p/" + partnership + path).status(), path);
   }
 
-  /** Follows the link among all steps of the case that leads to this act on this step. */
+  /** Follows the link for this act on this step, from the case's list of all steps. */
   public void choose(String aCase, String step, String act) {
     page.navigate(aCase + "/steps");
     page.locator(".app-tasks a[href$='/steps/" + step + "/" + act + "']").first().click();
     page.waitForURL(url -> url.contains("/steps/" + step + "/" + act));
   }
 
-  /** Answers one question, whatever it is shown as, once the page that asks it has come. */
+  /** Waits for the question and answers it, whatever its input type. */
   public void answer(String name, String value) {
     page.locator("main [name='" + name + "'], main [name='" + name + "-day']")
         .first()
@@ -77,7 +77,7 @@ public record Visitor(Page page, String partnership) {
     facts.forEach((id, value) -> answer("fact-" + id, value));
   }
 
-  /** Answers whatever else is asked: the first of several answers, or a few words. */
+  /** Answers all remaining questions with the first option or a few words. */
   public void answersTheRest() {
     page.locator("input[type=radio][name^='answer-'][id]").all().stream()
         .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
@@ -93,19 +93,19 @@ public record Visitor(Page page, String partnership) {
         .forEach(n -> date(n, weekdaysAgo(20)));
   }
 
-  /** It happened already, on this day. */
+  /** Marks the event as having already happened on this day. */
   public void happened(LocalDate day) {
     page.locator("input[name='basis'][value='report']").check(FORCED);
     date("happened", day);
   }
 
-  /** Presses a button, and waits until all of the page it leads to has come. */
+  /** Presses a button and waits for the next page to load fully. */
   public void press(String button) {
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
     page.waitForLoadState(LoadState.DOMCONTENTLOADED);
   }
 
-  /** Refers a case that was received some days ago; ends on the page of the case. */
+  /** Refers a case that was received some days ago and ends on the case page. */
   public String refers(String type, String agency, LocalDate received, Map<String, String> facts) {
     open("/refer/" + type);
     page.locator("#agency").selectOption(agency);
@@ -118,7 +118,7 @@ public record Visitor(Page page, String partnership) {
     return page.url().replaceAll("(/declare)?(\\?.*)?$", "");
   }
 
-  /** Declares all that is asked before anything of the case is shown. */
+  /** Makes all the declarations required before the case is shown. */
   public void declares(String aCase) {
     page.navigate(aCase);
     says("Nothing more of it is shown to you until you have declared what follows");
@@ -127,13 +127,13 @@ public record Visitor(Page page, String partnership) {
     says("What you declared has been recorded");
   }
 
-  /** Nothing is found there, in the words for what there is not. */
+  /** Asserts that the URL shows the standard not-found page. */
   public void findsNothing(String address) {
     assertEquals(404, page.navigate(address).status(), address);
     assertTrue(page.title().startsWith("Page not found"), page.title());
   }
 
-  /** Does a step of the case's only review. */
+  /** Completes a step of the case's only review. */
   public void does(String aCase, String step, LocalDate when) {
     does(aCase, step, "", when);
   }
@@ -152,7 +152,7 @@ public record Visitor(Page page, String partnership) {
     says("It has been recorded");
   }
 
-  /** Begins a draft of the policy. One that is open already is set aside. */
+  /** Starts a policy draft, setting aside any that is already open. */
   public void beginsDraft() {
     open("/policy/draft");
     if (page.locator("button:has-text('Set it aside')").count() > 0) {
@@ -171,7 +171,7 @@ public record Visitor(Page page, String partnership) {
     says("The agencies have been asked");
   }
 
-  /** Answers for one's own agency where each one involved owes an answer. */
+  /** Answers for the user's own agency on a step that each involved agency must answer. */
   public void answersForAgency(String aCase, String step, String option) {
     choose(aCase, step, "return");
     Locator atOnce = page.locator("button[name='option'][value='" + option + "']");
@@ -187,12 +187,12 @@ public record Visitor(Page page, String partnership) {
     says("answer has been sent");
   }
 
-  /** Sets a meeting for today and puts the decision on its agenda; ends on its page. */
+  /** Schedules a meeting for today with the decision on its agenda and ends on the meeting page. */
   public String setsMeeting(String aCase, String step) {
     return setsMeeting(aCase, step, weekdaysAgo(0), "0:01");
   }
 
-  /** The same for another day. */
+  /** Schedules such a meeting for another day. */
   public String setsMeeting(String aCase, String step, LocalDate day, String time) {
     choose(aCase, step, "plan-meeting");
     Locator anew = page.locator("input[name='meeting'][value='new'][type=radio]");
@@ -203,7 +203,7 @@ public record Visitor(Page page, String partnership) {
     page.locator("[name='starts-time']").fill(time);
     press("Put it on the agenda");
     if (page.locator("#proposed").count()
-        > 0) { // what is to be said of a Saturday, or of its limits
+        > 0) { // a warning about a Saturday or about the case's time limits
       press("Put it on the agenda");
     }
     says("The case is on the agenda");
@@ -219,7 +219,9 @@ public record Visitor(Page page, String partnership) {
     says("Attendance has been saved");
   }
 
-  /** Puts into the chair the first person of whom the page says that they may chair all of it. */
+  /**
+   * Gives the chair to the first person that the page lists as eligible to chair the whole meeting.
+   */
   public void somebodyTakesTheChair(String meeting) {
     page.navigate(meeting);
     page.locator(".govuk-radios__item:has-text('May chair every item') input[name='chair']")
@@ -239,7 +241,7 @@ public record Visitor(Page page, String partnership) {
     press("Continue");
   }
 
-  /** Records on the last item that those who decide do not agree. */
+  /** Records a disagreement on the last item. */
   public void disagrees(String meeting) {
     page.navigate(meeting);
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Record the decision"))
@@ -255,9 +257,9 @@ public record Visitor(Page page, String partnership) {
     page.locator("input[name^='vote-'][value='AYE']").all().forEach(v -> v.check(FORCED));
   }
 
-  /** What the page says, once all of it has come: a long page arrives in parts. */
+  /** Asserts that the page contains the text, waiting because a long page loads in parts. */
   public void says(String words) {
-    // the page that a click leads to may still be on its way
+    // the page that a click leads to may still be loading
     assertThat(page.locator("main"))
         .containsText(
             words,

@@ -47,9 +47,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The program that is told is a server of this test, on this computer. */
+/** The webhook receiver is a local server that the test starts. */
 @Tag("database")
-@DisplayName("A round of telling other programs")
+@DisplayName("A webhook delivery run")
 class CallbackRoundTest {
   private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
   private static final PartnershipId KENT = new PartnershipId("kent");
@@ -215,7 +215,7 @@ class CallbackRoundTest {
         Thread.sleep(100);
       }
     } catch (IOException gone) {
-      // it waited no longer
+      // the client timed out
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -21,7 +21,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Another program that is told of changes, on this computer alone. */
+/** A fake webhook receiver that listens on localhost only. */
 public final class ToldServer implements AutoCloseable {
   private static final String PASSWORD = "password";
 
@@ -35,9 +35,8 @@ public final class ToldServer implements AutoCloseable {
     server.start();
   }
 
-  /** A message that it got. */
+  /** A received webhook request. */
   public record Told(String path, Headers headers, String body) {
-    /** What one of its headers says. */
     public String header(String name) {
       return headers.getFirst(name);
     }
@@ -47,7 +46,7 @@ public final class ToldServer implements AutoCloseable {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   }
 
-  /** One that takes whatever it is told. */
+  /** Starts a receiver that accepts every request. */
   public static ToldServer start() throws IOException {
     return new ToldServer(HttpServer.create(here(), 0));
   }
@@ -58,7 +57,7 @@ public final class ToldServer implements AutoCloseable {
     return new ToldServer(server);
   }
 
-  /** A certificate for this host that whoever has the context trusts, and nobody else. */
+  /** Returns a TLS context with a certificate for this host that only this context trusts. */
   static SSLContext certified(String host) throws Exception {
     Path file = Path.of("target", "told-" + UUID.randomUUID() + ".p12").toAbsolutePath();
     Process made =
@@ -105,12 +104,12 @@ public final class ToldServer implements AutoCloseable {
     }
   }
 
-  /** It answers so from now on. */
+  /** Sets the status code of later responses. */
   void answer(int with) {
     status = with;
   }
 
-  /** Where it is told. */
+  /** Returns the webhook URL. */
   public URI address() {
     return URI.create("http://127.0.0.1:" + port() + "/told");
   }
@@ -119,7 +118,7 @@ public final class ToldServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /** All that it was told, in order. */
+  /** Returns the received requests, in order. */
   public List<Told> told() {
     return told;
   }

@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
 
 /**
- * A Java client made from a description by OpenAPI Generator, which runs in a process of its own.
+ * A Java client generated from an OpenAPI specification by OpenAPI Generator, which runs in a
+ * separate process.
  */
 record GeneratedClient(Path folder, String said) {
   private static final Path GENERATOR =
@@ -52,8 +53,9 @@ record GeneratedClient(Path folder, String said) {
   }
 
   /**
-   * What the generator was not content with. Examples as data are beyond it, and meant for people;
-   * a body of bytes it takes for a model called as Java's own file.
+   * Returns the generator's warnings, except two harmless kinds: it cannot handle structured
+   * examples, which are only documentation, and it treats a binary body as a model named like
+   * Java's {@code File}.
    */
   List<String> complaints() {
     return said.lines()
@@ -63,7 +65,7 @@ record GeneratedClient(Path folder, String said) {
         .toList();
   }
 
-  /** Compiles a program with what it uses of the client, and gives what the program is. */
+  /** Compiles a program together with the client classes it uses and returns an instance of it. */
   Object with(Path program) throws IOException, ReflectiveOperationException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
     String sources = folder.resolve("src/main/java") + File.pathSeparator + program.getParent();

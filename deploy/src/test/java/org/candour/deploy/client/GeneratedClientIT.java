@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-@DisplayName("A program with a client generated from the description")
+@DisplayName("An API client generated from the OpenAPI specification")
 @ExtendWith(SharedService.class)
 class GeneratedClientIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -6,13 +6,13 @@ import org.jboss.shrinkwrap.api.importer.ExplodedImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /**
- * The one application as it is shipped, with tests in it. Each test class starts a server: keep
- * them few.
+ * Builds the application's WAR as shipped, with tests added. Each test class starts a server, so
+ * keep them few.
  */
 public final class ApplicationWar {
   private ApplicationWar() {}
 
-  /** For a {@code @Deployment} method. */
+  /** Returns the archive for a {@code @Deployment} method. */
   public static WebArchive with(Class<?>... tests) {
     Path application = Path.of(System.getProperty("candour.test.dist"), "lib/candour");
     return ShrinkWrap.create(ExplodedImporter.class, "candour.war")

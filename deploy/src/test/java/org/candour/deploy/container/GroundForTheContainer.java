@@ -14,9 +14,9 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Starts the database for the tests that run in a server of their own, by the launcher's code, once
- * for all of them, and hands the settings to that server. Any setting given to the tests counts, so
- * {@code -Dcandour.db.url=...} runs them against another database.
+ * Starts the database once for all in-container tests, using the launcher's code, and passes the
+ * settings to their server. Settings given to the tests apply, so {@code -Dcandour.db.url=...} runs
+ * them against another database.
  */
 public final class GroundForTheContainer implements LauncherSessionListener {
   private static final OfTheProcess<Groundwork> GROUND =
@@ -51,7 +51,7 @@ public final class GroundForTheContainer implements LauncherSessionListener {
         settings.entrySet().stream()
             .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue())
             .collect(Collectors.joining(" "))
-            .replace("&", "&amp;")); // it is put into arquillian.xml as it stands
+            .replace("&", "&amp;")); // it is inserted into arquillian.xml without escaping
     System.setProperty("candour.test.runtime", home.resolve("server/runtime").toString());
   }
 }

@@ -10,18 +10,18 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.UUID;
 
-/** A token as the demonstration's issuer would give it, for a person by id. */
+/** Creates bearer tokens for a person id, as the demo issuer does. */
 public final class Token {
   private Token() {}
 
-  /** Signed with the key that the launcher made for this server. */
+  /** Signs a token with the key that the launcher generated for this server. */
   public static String of(String person) throws GeneralSecurityException {
     byte[] key =
         Base64.getDecoder().decode(System.getProperty("candour.demonstration.signing-key"));
     return of(person, KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(key)));
   }
 
-  /** Signed with any key. */
+  /** Signs a token with the given key. */
   static String of(String person, PrivateKey key) throws GeneralSecurityException {
     String signed = base64("{\"alg\":\"RS256\",\"typ\":\"JWT\"}") + "." + base64(claims(person));
     Signature signature = Signature.getInstance("SHA256withRSA");

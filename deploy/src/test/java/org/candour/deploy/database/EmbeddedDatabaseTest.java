@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
-@DisplayName("The database that the service starts for itself")
+@DisplayName("The embedded database")
 class EmbeddedDatabaseTest {
   private static Home home;
   private static EmbeddedDatabase database;

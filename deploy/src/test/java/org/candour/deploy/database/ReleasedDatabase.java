@@ -10,14 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
-/** The database of a release of 18 December 2026, as it was left. */
+/** A snapshot of the database as the release of 18 December 2026 left it. */
 public final class ReleasedDatabase {
-  /** Where it is, with the signed heads that belong to it. */
+  /** The directory of the snapshot and its signed tree heads. */
   public static final Path FOLDER = Path.of("src/test/resources/released/2026-12-18");
 
   private ReleasedDatabase() {}
 
-  /** As an operator does it, with the database's own client: the file holds bytes of any kind. */
+  /**
+   * Loads the snapshot as an operator would, with the database's own client, because the file
+   * contains binary data.
+   */
   public static void load(DatabaseLogin owner) throws IOException, InterruptedException {
     load(owner, FOLDER);
   }

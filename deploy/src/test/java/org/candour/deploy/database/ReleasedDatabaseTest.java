@@ -38,15 +38,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A folder below {@code released} holds a database as a release left it, the signed heads that
- * belong to it, and what its cases came to on that day. It is never changed.
+ * Each directory under {@code released} contains a release's database snapshot, its signed tree
+ * heads and the status of its cases on that day. Never change these files.
  */
 @Tag("database")
 @DisplayName("A database of an earlier release")
 class ReleasedDatabaseTest {
   private static final Instant THAT_DAY = Instant.parse("2026-12-18T23:00:00Z");
 
-  /** Somebody of each business unit, for whom every case opens. */
+  /** One business unit member per partnership, with access to every case. */
   private static final Map<String, String> TEAM =
       Map.of(
           "dudley", "angela-dunn",
@@ -59,7 +59,7 @@ class ReleasedDatabaseTest {
   private static OpenStore store;
   private static Casework casework;
 
-  /** What a case holds, and how each step of its reviews stands, by the type of the review. */
+  /** The entries of a case and the status of each step, by review type. */
   private record Held(List<String> kinds, String hash, Map<String, Map<String, String>> reviews) {}
 
   @BeforeAll

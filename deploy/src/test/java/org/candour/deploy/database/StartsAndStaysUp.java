@@ -3,7 +3,9 @@ package org.candour.deploy.database;
 import java.nio.file.Path;
 import org.candour.deploy.settings.Home;
 
-/** A process that starts the database, says where its server is, and goes on until it is killed. */
+/**
+ * A main class that starts the database, prints where its server is and runs until it is killed.
+ */
 final class StartsAndStaysUp {
   private StartsAndStaysUp() {}
 

@@ -4,7 +4,8 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Fresh homes below {@code target}, and the database server's programs as the build lays them out.
+ * Creates fresh data directories under {@code target} and locates the database binaries that the
+ * build unpacks.
  */
 final class TestHome {
   static final Path PROGRAMS = Path.of("target/dist/mariadb");

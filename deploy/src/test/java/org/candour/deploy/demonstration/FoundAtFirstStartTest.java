@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
-@DisplayName("Who opens the product for the first time")
+@DisplayName("A first-time user of the demo")
 class FoundAtFirstStartTest {
   private static final Instant WEDNESDAY = Instant.parse("2026-06-10T09:00:00Z");
   private static final PartnershipId MK = new PartnershipId("mk-together");
@@ -179,7 +179,7 @@ class FoundAtFirstStartTest {
             .toList());
   }
 
-  /** The business manager, a member of the panel, a contact of an agency, the scrutineer. */
+  /** Covers the business manager, a panel member, an agency contact and the scrutineer. */
   @ParameterizedTest
   @ValueSource(strings = {"grace-adeyemi", "susan-bright", "colin-west", "imran-qureshi"})
   void has_something_to_do_in_a_case_whoever_they_are(String person) {

@@ -18,7 +18,7 @@ import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The invented people")
+@DisplayName("The demo users")
 class PeopleTest {
   @Test
   void hold_only_what_the_framework_of_their_partnership_has() {

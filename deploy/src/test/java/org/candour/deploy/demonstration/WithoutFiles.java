@@ -5,7 +5,7 @@ import org.candour.casework.command.Who;
 import org.candour.casework.files.Where;
 import org.candour.casework.packs.PackOf;
 
-/** The invented cases by their entries alone, for a store that is measured or copied. */
+/** Creates the demo cases without files or packs, for a store that is benchmarked or copied. */
 public final class WithoutFiles implements FilesAndPacks {
   @Override
   public void attach(Who who, Where where, String name, List<List<String>> rows) {}

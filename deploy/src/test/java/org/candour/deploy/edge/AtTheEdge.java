@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.deploy.browser.BrowserTest;
 
-/** What tests of the edge stand on: the one running service, met without a browser. */
+/** The base class of HTTP-level tests, which call the shared running service without a browser. */
 abstract class AtTheEdge extends BrowserTest {
   static final String MK = "/partnerships/mk-together";
   static final ZoneId LONDON = ZoneId.of("Europe/London");
@@ -19,7 +19,7 @@ abstract class AtTheEdge extends BrowserTest {
     return Raw.send(address(), head, "");
   }
 
-  /** Somebody of the business unit. */
+  /** Returns a client signed in as a business unit member. */
   static Caller team() {
     return Caller.signedIn(address(), "grace-adeyemi");
   }
@@ -45,7 +45,7 @@ abstract class AtTheEdge extends BrowserTest {
     return answer;
   }
 
-  /** The page of a new case, with this as the reason why it is referred. */
+  /** Refers a new case with this reason and returns the path of its page. */
   static String refer(Caller team, String reason) {
     Raw made =
         done(
@@ -58,7 +58,7 @@ abstract class AtTheEdge extends BrowserTest {
     return "/p/mk-together/cases/" + last(made.header("Location").orElseThrow());
   }
 
-  /** The page of an item at a meeting tomorrow that this case is put before. */
+  /** Lists the case at a meeting tomorrow and returns the path of the item's page. */
   static String itemOf(Caller team, String aCase) {
     String reference = last(aCase);
     for (String step :

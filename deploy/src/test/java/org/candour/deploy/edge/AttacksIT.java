@@ -20,17 +20,17 @@ import org.candour.web.WebApplication;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Attacked")
+@DisplayName("Hostile input")
 class AttacksIT extends AtTheEdge {
   private static final Routes PAGES = Routes.of(new WebApplication(), "");
   private static final Routes API = Routes.of(new ApiApplication(), "/api");
 
-  /** What a template or a browser would take for its own, as it is written in JSON. */
+  /** Text that a template engine or a browser would interpret, in its JSON form. */
   private static final String HOSTILE =
       "<script>alert(1)</script><img src=x onerror=alert(2)>\\u0022\\u0027${7*7}$!{class}$view"
           + "#set($x=1)#include(\\u0022/etc/passwd\\u0022)&lt;";
 
-  /** The same as a page has to show it. */
+  /** The same text as a page must display it. */
   private static final String SHOWN =
       "&lt;script&gt;alert(1)&lt;/script&gt;&lt;img src=x onerror=alert(2)&gt;&quot;&#39;${7*7}"
           + "$!{class}$view#set($x=1)#include(&quot;/etc/passwd&quot;)&amp;lt;";
@@ -48,7 +48,7 @@ class AttacksIT extends AtTheEdge {
           "1 AND SLEEP(5)",
           "\"`´’");
 
-  // --- forms that are not ours ---
+  // --- cross-site request forgery ---
 
   @Test
   void every_form_is_refused_without_its_token_and_with_another() {
@@ -66,7 +66,7 @@ class AttacksIT extends AtTheEdge {
     }
   }
 
-  /** A form; one with a file where nothing else is taken. */
+  /** Posts a form, as multipart if the endpoint accepts nothing else. */
   private static Raw sent(Caller caller, String path, String body) {
     Raw plain = caller.postBody(path, body);
     return plain.status() == 415
@@ -79,7 +79,7 @@ class AttacksIT extends AtTheEdge {
         : plain;
   }
 
-  /** Whoever has not signed in is sent to do so first, where there is anything to sign in for. */
+  /** An unauthenticated user is redirected to sign in first, if the route requires sign-in. */
   private static void assertPage(int status, Raw answer, Routes.Route form) {
     assertTrue(answer.status() == status || answer.status() == 303, () -> form + "\n" + answer);
     assertFalse(answer.header("Set-Cookie").orElse("").startsWith("candour="), answer::toString);
@@ -124,7 +124,7 @@ class AttacksIT extends AtTheEdge {
     return parts;
   }
 
-  // --- what is posted beside what is asked ---
+  // --- mass assignment ---
 
   @Test
   void a_tenant_role_or_status_that_is_posted_is_refused_by_the_interface() {
@@ -193,7 +193,7 @@ class AttacksIT extends AtTheEdge {
     assertPage(422, refused);
   }
 
-  // --- text that means something to a browser or a template ---
+  // --- cross-site scripting and template injection ---
 
   @Test
   void script_and_template_in_what_is_recorded_is_shown_as_the_text_it_is() {
@@ -222,7 +222,7 @@ class AttacksIT extends AtTheEdge {
     assertTrue(dudley.get(decided.aCase() + "/history").body().contains(SHOWN));
   }
 
-  /** Every fact that takes words. */
+  /** Fills in every fact that accepts text. */
   private static void fillsFactsOf(Caller caller, String aCase) {
     List<String> fields = new ArrayList<>();
     words(caller.get(aCase + "/facts")).forEach(name -> fields.addAll(List.of(name, PLAIN)));
@@ -273,12 +273,12 @@ class AttacksIT extends AtTheEdge {
     }
   }
 
-  /** The names of all fields of a form. */
+  /** Returns the names of all form fields. */
   private static Set<String> named(Raw page) {
     return named(page, "<(?:input|textarea|select)[^>]* name=\"([^\"]+)\"");
   }
 
-  /** The names of those that take words. */
+  /** Returns the names of the text fields. */
   private static Set<String> words(Raw page) {
     Set<String> names = named(page, "<textarea[^>]* name=\"([^\"]+)\"");
     names.addAll(named(page, "<input[^>]* name=\"([^\"]+)\" type=\"text\""));
@@ -296,7 +296,7 @@ class AttacksIT extends AtTheEdge {
     return names;
   }
 
-  /** Whether the hostile text is on the page, which has it as text and never as anything else. */
+  /** Asserts that the hostile text appears only escaped, and returns whether it appears at all. */
   private static boolean harmless(Raw answer, String page) {
     String body = answer.body();
     assertTrue(answer.status() < 500, () -> page + "\n" + answer);
@@ -305,7 +305,7 @@ class AttacksIT extends AtTheEdge {
     return body.contains(SHOWN);
   }
 
-  // --- text that means something to a database ---
+  // --- SQL injection ---
 
   @Test
   void sql_in_every_parameter_of_every_address_finds_and_breaks_nothing() {
@@ -368,7 +368,7 @@ class AttacksIT extends AtTheEdge {
     }
   }
 
-  // --- asked too often ---
+  // --- rate limits ---
 
   @Test
   void what_takes_a_lot_is_refused_when_it_is_asked_too_often() {
@@ -397,7 +397,7 @@ class AttacksIT extends AtTheEdge {
         "partnership: x");
   }
 
-  // --- what is left in the logs ---
+  // --- personal data in the logs ---
 
   @Test
   void nothing_that_anybody_wrote_of_a_person_is_in_the_log() {

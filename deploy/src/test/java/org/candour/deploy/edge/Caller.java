@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Somebody who reads pages and sends forms without a browser, and so may send anything. */
+/**
+ * A test client that reads pages and submits forms without a browser, and so can send arbitrary
+ * requests.
+ */
 final class Caller {
   private static final Pattern TOKEN = Pattern.compile("name=\"csrf\" value=\"([0-9a-f]+)\"");
 
@@ -25,17 +28,19 @@ final class Caller {
     this.service = service;
   }
 
-  /** Signs in as this invented person, by the form of the sign-in page. */
+  /** Signs in as this demo user through the sign-in form. */
   static Caller signedIn(URI service, String person) {
     Caller caller = new Caller(service);
     caller.get("/sign-in");
     caller.bearer = caller.post("/sign-in/people/token", "person", person).body().strip();
     assertEquals(303, caller.post("/sign-in", "person", person).status());
-    caller.get("/accessibility"); // forms that were open before can no longer be sent
+    caller.get(
+        "/accessibility"); // fetches a new CSRF token: forms opened before sign-in are no longer
+                           // valid
     return caller;
   }
 
-  /** The token that a demonstration gives to programs. */
+  /** Returns the bearer token that the demo issues to API clients. */
   String bearer() {
     return bearer;
   }
@@ -44,14 +49,14 @@ final class Caller {
     return send("GET " + path + " HTTP/1.1" + lines(headers), "");
   }
 
-  /** A form with the token of the last page that had one. */
+  /** Posts a form with the CSRF token of the last page that had one. */
   Raw post(String path, String... fields) {
     List<String> all = new ArrayList<>(List.of("csrf", token));
     all.addAll(List.of(fields));
     return postBody(path, form(all));
   }
 
-  /** A form as it stands here. */
+  /** Posts this exact form body. */
   Raw postBody(String path, String body, String... headers) {
     return send(
         "POST "
@@ -61,7 +66,7 @@ final class Caller {
         body);
   }
 
-  /** A request to the interface as the same person. */
+  /** Sends a REST API request as the same user. */
   Raw api(String method, String path, String json, String... headers) {
     String type = json.isEmpty() ? "" : "\nContent-Type: application/json";
     return Raw.send(

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A case with a decision that a meeting took, however it stood with its quorum: the pages of both.
+ * Test fixture: the pages of a case and of the meeting that decided it, quorate or not.
  *
- * @param item the page of the item
+ * @param item the page of the agenda item
  */
 record Decided(String aCase, String meeting, String item) {
   static final String DUDLEY = "/partnerships/dudley";
 
-  /** In one partnership, with these words wherever a question takes words. */
+  /** Creates the case in one partnership, answering every text question with this text. */
   static Decided in(Caller dudley, String words) {
     String then = Instant.now().minus(Duration.ofDays(14)).toString();
     String happened = "'basis': 'report', 'happened': '" + then + "'";

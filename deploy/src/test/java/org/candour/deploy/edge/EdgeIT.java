@@ -20,11 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("At the edge of the service")
+@DisplayName("The service's HTTP boundary")
 class EdgeIT extends AtTheEdge {
   private static final String EVIL = "evil.example";
 
-  // --- what the server serves of its own ---
+  // --- the application server's own endpoints ---
 
   @Test
   void figures_and_a_description_of_the_server_are_served_to_nobody() {
@@ -57,7 +57,7 @@ class EdgeIT extends AtTheEdge {
         });
   }
 
-  // --- what cannot be read ---
+  // --- malformed requests ---
 
   @ParameterizedTest
   @CsvSource(
@@ -152,7 +152,7 @@ class EdgeIT extends AtTheEdge {
     }
   }
 
-  /** The server refuses these before it knows of an application: with a status and no word. */
+  /** The server rejects these before routing to the application, with a status and no body. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -186,7 +186,7 @@ class EdgeIT extends AtTheEdge {
     assertFalse(answer.body().contains("web-app") || answer.body().contains("openapi:"), path);
   }
 
-  // --- how much ---
+  // --- size limits ---
 
   @Test
   void a_form_takes_what_its_address_takes_and_no_more() {
@@ -199,7 +199,7 @@ class EdgeIT extends AtTheEdge {
     assertPage(413, team().postBody("/p/mk-together/refer/child-rapid-review", more));
   }
 
-  /** A form with files of which no more comes than its beginning. */
+  /** Sends only the beginning of a multipart form. */
   private static Raw begun(Caller caller, String aCase, String head, String... fields) {
     String part = "--x\r\nContent-Disposition: form-data; name=\"";
     StringBuilder body = new StringBuilder();
@@ -244,7 +244,7 @@ class EdgeIT extends AtTheEdge {
     assertTrue(answer.body().contains("20,000 characters"), answer::toString);
   }
 
-  // --- what is no answer ---
+  // --- invalid values ---
 
   @Test
   void an_answer_that_is_none_is_refused_at_its_field() {
@@ -316,7 +316,7 @@ class EdgeIT extends AtTheEdge {
     }
   }
 
-  // --- what is turned away leaves a line ---
+  // --- logging of rejected requests ---
 
   @Test
   void what_is_turned_away_leaves_a_line_that_says_neither_who_nor_what() {
@@ -330,7 +330,7 @@ class EdgeIT extends AtTheEdge {
     assertTrue(!log.contains(sent), log);
   }
 
-  // --- where to go on to ---
+  // --- redirects ---
 
   @Test
   void where_to_go_on_to_is_a_path_whatever_host_the_request_claims() {
@@ -364,7 +364,7 @@ class EdgeIT extends AtTheEdge {
         made::toString);
   }
 
-  // --- what is said afterwards ---
+  // --- later corrections ---
 
   @Test
   void a_case_is_told_when_it_is_said_later_how_somebody_attended_its_decision() {
@@ -381,7 +381,7 @@ class EdgeIT extends AtTheEdge {
     assertTrue(journal.contains("\"kind\":\"attendance-corrected\""), journal);
   }
 
-  // --- what these tests stand on ---
+  // --- helpers ---
 
   private static String hidden(Raw page, String name) {
     Matcher value =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Every answer, whatever it is")
+@DisplayName("Every response")
 class HeadersIT extends AtTheEdge {
   private static final Map<String, String> ALWAYS =
       Map.of(
@@ -100,7 +100,7 @@ class HeadersIT extends AtTheEdge {
     assertFalse(answer.body().contains("\tat "), answer::toString);
   }
 
-  /** Nothing is run in a page that does not come as a file of this service. */
+  /** Pages run only scripts and styles that this service serves as files. */
   @Test
   void has_no_script_style_or_handler_of_its_own_in_it() {
     Caller team = team();
@@ -114,7 +114,7 @@ class HeadersIT extends AtTheEdge {
     }
   }
 
-  /** A library that nobody looked at fails here, and so does a new version of one. */
+  /** Fails for any library, or new version of one, that has not been vetted. */
   @Test
   void is_made_of_libraries_that_were_looked_at() throws IOException {
     Path shipped =

@@ -11,17 +11,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An answer to a request that was written byte by byte, since no library lets one write what an
- * attacker writes: another Host, a broken escape, a header that is none.
+ * The response to a request written directly to a socket, because HTTP libraries refuse to send
+ * malformed input such as a forged Host, a broken escape or an invalid header.
  */
 record Raw(int status, List<String> headers, String body) {
   private static final int PATIENCE = 60_000;
 
   /**
-   * Sends it and reads the answer. To what it refuses unread the service listens on for half a
-   * minute before it hangs up, so that is waited for only where an answer does not say its length.
+   * Sends the request and reads the response. After refusing a request unread, the service keeps
+   * the connection open for half a minute, so this waits for the close only if the response has no
+   * length.
    *
-   * @param head the request line and headers, one a line, without the Host when it is the usual one
+   * @param head the request line and headers, one per line, without Host if it is the usual one
    */
   static Raw send(URI service, String head, String body) {
     String host = head.contains("\nHost:") ? "" : "\nHost: " + service.getAuthority();
@@ -59,7 +60,7 @@ record Raw(int status, List<String> headers, String body) {
             && answer.substring(end + 2).endsWith("\r\n0\r\n\r\n"));
   }
 
-  /** Read byte by byte: a chunk may end in the middle of a letter. */
+  /** Parses the response as bytes, because a chunk may end in the middle of a character. */
   private static Raw read(String answer) {
     int end = answer.indexOf("\r\n\r\n");
     if (end < 0) {
@@ -84,12 +85,12 @@ record Raw(int status, List<String> headers, String body) {
     return whole.toString();
   }
 
-  /** The first header of that name. */
+  /** Returns the first header with this name. */
   Optional<String> header(String name) {
     return all(name).stream().findFirst();
   }
 
-  /** Every header of that name. */
+  /** Returns every header with this name. */
   List<String> all(String name) {
     String begins = name.toLowerCase(Locale.ROOT) + ": ";
     return headers.stream()

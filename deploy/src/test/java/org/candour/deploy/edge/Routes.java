@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Every address of an application, as its classes say it, so that a new one is attacked without
- * anybody adding it to a test.
+ * Every endpoint of an application, found by reflection so that security tests cover new endpoints
+ * automatically.
  */
 record Routes(List<Route> all) {
   private static final Pattern PART =
       Pattern.compile("\\{\\s*([a-z]+)\\s*(?::(?:[^{}]|\\{[^}]*\\})*)?\\}");
 
-  /** One method at one address, with the parameters behind its question mark. */
+  /** An HTTP method and path, with its query parameters. */
   record Route(String verb, String path, List<String> query) {
-    /** With these in the places of its path; a part that is not given fails. */
+    /** Fills in the path parameters, and fails if one is missing. */
     String with(Map<String, String> parts) {
       Matcher part = PART.matcher(path);
       return part.replaceAll(
@@ -41,7 +41,7 @@ record Routes(List<Route> all) {
     }
   }
 
-  /** Of this application, below this path. */
+  /** Discovers the routes of this application under this base path. */
   static Routes of(Application application, String below) {
     return new Routes(
         application.getClasses().stream()
@@ -77,7 +77,7 @@ record Routes(List<Route> all) {
     return Stream.concat(ofMethod, ofFields).map(QueryParam::value).distinct().toList();
   }
 
-  /** Those of this method. */
+  /** Returns the routes with this HTTP method. */
   Stream<Route> by(String verb) {
     return all.stream().filter(route -> route.verb().equals(verb));
   }

@@ -29,7 +29,7 @@ import org.hawkular.agent.prometheus.types.MetricFamily;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Whoever runs the service")
+@DisplayName("The operator")
 class WatchIT extends AtTheEdge {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String REQUESTS = "candour_request_duration_seconds";
@@ -95,7 +95,10 @@ class WatchIT extends AtTheEdge {
     return answer.body();
   }
 
-  /** By another's parser: each metric with its labels, and how many there were of a histogram. */
+  /**
+   * Parses the metrics with an independent parser. Returns the value of each metric with its
+   * labels, or the sample count for a histogram.
+   */
   private static Map<String, Double> read(String scraped) throws IOException {
     TextPrometheusMetricDataParser parser =
         new TextPrometheusMetricDataParser(
@@ -119,7 +122,7 @@ class WatchIT extends AtTheEdge {
     return one instanceof Gauge gauge ? gauge.getValue() : Double.NaN;
   }
 
-  /** Every line of the log is an object of its own. */
+  /** Returns the log lines of a request. Each line is a JSON object. */
   private static List<JsonNode> logged(String id) throws IOException {
     Path log = SharedService.get().home().resolve("server/server.0.log");
     try (Stream<String> lines = Files.lines(log)) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
   private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
 
-  /** Seven or forty digits, among them a number; the name of a signature is none. */
+  /**
+   * Matches a commit hash: seven or forty hex digits, including a numeral. The name of a signature
+   * algorithm does not count.
+   */
   private static final Pattern COMMIT =
       Pattern.compile(
           "(?<![0-9A-Za-z+=])(?!ed25519)(?=[a-f]*[0-9])([0-9a-f]{7}|[0-9a-f]{40})"
@@ -42,7 +45,7 @@ class ManualTest {
     assertEquals(List.of(), found(page -> links(page).filter(link -> !leads(page, link))));
   }
 
-  /** The links of a page to other files of the project. */
+  /** Returns the links from a page to other project files. */
   private static Stream<String> links(Path page) {
     return LINK.matcher(CODE.matcher(text(page)).replaceAll(""))
         .results()
@@ -77,7 +80,7 @@ class ManualTest {
     return Files.exists(to) && (parts.length == 1 || headings(to).anyMatch(parts[1]::equals));
   }
 
-  /** The headings of a page, as links name them. */
+  /** Returns the anchors of a page's headings. */
   private static Stream<String> headings(Path page) {
     return HEADING
         .matcher(text(page).replaceAll("(?s)```.*?```", ""))
@@ -86,7 +89,7 @@ class ManualTest {
         .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'));
   }
 
-  /** What is wrong on any page, each with its page. */
+  /** Returns the problems on all pages, each with its page. */
   private static List<String> found(Function<Path, Stream<String>> wrong) throws IOException {
     try (Stream<Path> files = Files.walk(TOP)) {
       return files
@@ -98,7 +101,7 @@ class ManualTest {
     }
   }
 
-  /** Not made by a build, or hidden. */
+  /** Checks that a page is neither build output nor hidden. */
   private static boolean written(Path page) {
     return Stream.of(page.toString().split("/"))
         .noneMatch(part -> part.equals("target") || part.startsWith("."));

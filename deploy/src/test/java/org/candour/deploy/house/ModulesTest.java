@@ -43,7 +43,10 @@ class ModulesTest {
     "org.candour.persistence.."
   };
 
-  /** What runs in the application, not in the launcher: they open partnerships at the start. */
+  /**
+   * The classes that run in the application rather than the launcher. They open partnerships at
+   * startup.
+   */
   private static final String[] INSIDE_THE_SERVER = {
     "org.candour.deploy.opening..",
     "org.candour.deploy.start..",

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Packages can be read one after the other, and a name means one thing")
+@DisplayName("Packages are acyclic and class names are unambiguous")
 class PackagesTest {
   private static final JavaClasses ALL =
       new ClassFileImporter()

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The top of the tree is a map of the house")
+@DisplayName("The top-level directory reflects the architecture")
 class TreeTest {
   private static final Set<String> HOUSE =
       Set.of("pom.xml", "platform-core", "tenant-config", "web", "api", "deploy", "README.md");
@@ -21,7 +21,7 @@ class TreeTest {
   void it_holds_the_seven_dotfiles_and_the_licence_and_nothing_else() throws IOException {
     Set<String> strangers = top();
     strangers.removeAll(HOUSE);
-    strangers.removeAll(Set.of("LICENSE", "target")); // the last is what a build leaves behind
+    strangers.removeAll(Set.of("LICENSE", "target")); // "target" is build output
     assertEquals(Set.of(), strangers);
   }
 

@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * The shipped client, at the database of a running service, by the local socket as
- * docs/embedded-database.md says that an administrator comes in.
+ * Runs the bundled database client against a running service through the local socket, as
+ * docs/embedded-database.md describes for administrators.
  */
 public record DatabaseClient(Path home) {
 
-  /** What it answers to this statement. */
+  /** Executes a statement and returns its output. */
   public String says(String statement) {
     Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb/bin/mariadb");
     try {

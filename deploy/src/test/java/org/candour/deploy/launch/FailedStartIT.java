@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A start that fails says why, ends with 1 and leaves nothing running")
+@DisplayName("A failed start says why, exits with code 1 and leaves nothing running")
 class FailedStartIT {
   private final Path folder = Path.of("target/it", "failed-" + UUID.randomUUID());
   private final Path home = folder.resolve("home");
@@ -67,7 +67,7 @@ class FailedStartIT {
     assertFalse(Files.exists(home.resolve("database")), "nothing may be begun");
   }
 
-  /** Where Linux tells of its processes nothing can be written, and no room is free. */
+  /** Uses {@code /proc}, which is not writable and reports no free space. */
   @Test
   void when_the_disk_is_full() throws Exception {
     String said = start(dist(), "-Dcandour.home=/proc/candour");

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The demonstration's sign-in page: whom it lists, and the token that it gives to each. */
+/** A client for the demo's sign-in page: the users it lists and the token it issues to each. */
 public record FrontDoor(HttpClient http, URI service, String page, String formToken) {
   private static final Pattern LISTED =
       Pattern.compile("id=\"p-([^\"]+)\"|name=\"person\" value=\"([^\"]+)\"");
 
-  /** Somebody on the page. */
+  /** A user listed on the page. */
   public record Person(String partnership, String id) {}
 
   public static FrontDoor of(HttpClient http, URI service)
@@ -42,12 +42,12 @@ public record FrontDoor(HttpClient http, URI service, String page, String formTo
     return people;
   }
 
-  /** The token that a demonstration gives to programs. */
+  /** Returns the bearer token that the demo issues to API clients. */
   public String token(Person person) throws IOException, InterruptedException {
     return http.send(form("/sign-in/people/token", person), BodyHandlers.ofString()).body();
   }
 
-  /** Signs in as the page does: the session that a browser carries as a cookie. */
+  /** Signs in as the page does and returns the session cookie. */
   public String session(Person person) throws IOException, InterruptedException {
     return cookie(http.send(form("/sign-in", person), BodyHandlers.ofString()), "candour");
   }

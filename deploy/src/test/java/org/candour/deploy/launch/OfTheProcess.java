@@ -4,9 +4,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Something that the first test to ask starts, that all tests of the process share, and that ends
- * with the process. JUnit's own stores end with each class where several processes share the
- * classes out.
+ * A resource that is started on first use, shared by all tests in the process and closed at exit.
+ * JUnit's own stores close after each class when the classes are shared among several processes.
  */
 public final class OfTheProcess<T extends AutoCloseable> {
   private final Supplier<T> starting;
@@ -16,7 +15,7 @@ public final class OfTheProcess<T extends AutoCloseable> {
     this.starting = starting;
   }
 
-  /** What is shared. */
+  /** Returns the resource, starting it if necessary. */
   public synchronized T get() {
     if (running.isEmpty()) {
       T begun = starting.get();

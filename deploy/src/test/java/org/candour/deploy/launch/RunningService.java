@@ -18,22 +18,22 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The service as it is shipped, started by its own command, in a process of its own. */
+/** The packaged service, started with its own command in a separate process. */
 public final class RunningService implements AutoCloseable {
   private static final String METRICS = "CANDOUR_METRICS_PORT";
   private static final String READY = "Candour is ready at ";
 
-  /** The last line that a start says, after the invented people. */
+  /** The last line of the startup output, after the list of demo users. */
   private static final String STARTED = "  stop it with ";
 
-  /** What makes it start soon. It never becomes as fast as it is with people. */
+  /** JVM options for fast startup. Peak performance is lower than in production. */
   private static final List<String> SOON =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           // the default of 48 MB at this level fills up, and methods are then compiled repeatedly
           "-XX:ReservedCodeCacheSize=160m",
-          // verifying every class of the server again is a fifth of each start
+          // verifying the server's classes takes a fifth of each start
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote",
           "-Xmx768m");
@@ -52,7 +52,7 @@ public final class RunningService implements AutoCloseable {
     keepReading();
   }
 
-  /** A demonstration on a fresh home, watched as an operator would. */
+  /** Starts a demo in a fresh data directory, with monitoring enabled. */
   public static RunningService start() {
     Path home = Path.of("target/it", "browser-home-" + UUID.randomUUID());
     return start(
@@ -61,7 +61,10 @@ public final class RunningService implements AutoCloseable {
         Map.of(METRICS, Integer.toString(freePort()), "CANDOUR_LOG_FORMAT", "json"));
   }
 
-  /** The service in a home of this name, whose mails go to this port and lead back to it. */
+  /**
+   * Starts the service in the named data directory, sending email to this port with links back to
+   * itself.
+   */
   public static RunningService withMail(String home, int mails) {
     int port = freePort();
     return start(
@@ -81,15 +84,15 @@ public final class RunningService implements AutoCloseable {
   }
 
   /**
-   * The service with these settings in its environment.
+   * Starts the service with these environment settings.
    *
-   * @throws IllegalStateException with all that it said, when it ends without being ready
+   * @throws IllegalStateException with its full output, if it exits before it is ready
    */
   public static RunningService start(Path home, int port, Map<String, String> environment) {
     return start(home, port, environment, SOON);
   }
 
-  /** The same with these options of Java. */
+  /** Starts the service with these JVM options as well. */
   public static RunningService start(
       Path home, int port, Map<String, String> environment, List<String> options) {
     List<String> words = new ArrayList<>();
@@ -109,22 +112,25 @@ public final class RunningService implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
+  /** Returns its base URL. */
   public URI address() {
     return address;
   }
 
-  /** Where its metrics are, if they were asked for. */
+  /** Returns its metrics URL, if metrics are enabled. */
   public URI metrics() {
     return URI.create("http://127.0.0.1:" + metrics + "/metrics");
   }
 
-  /** Its home. */
+  /** Returns its data directory. */
   public Path home() {
     return home;
   }
 
-  /** All that it and its database have written down since their home was made. */
+  /**
+   * Returns everything that the service and its database have logged since the data directory was
+   * created.
+   */
   public String log() {
     try (Stream<Path> files = Files.walk(home)) {
       StringBuilder log = new StringBuilder();
@@ -138,7 +144,7 @@ public final class RunningService implements AutoCloseable {
     }
   }
 
-  /** The process of the service; the database's is its child. */
+  /** Returns the service's process. The database is its child process. */
   public ProcessHandle process() {
     return process.toHandle();
   }
@@ -173,7 +179,7 @@ public final class RunningService implements AutoCloseable {
     throw new IllegalStateException(String.join("\n", List.copyOf(said)));
   }
 
-  // Nobody waits for what it says later, but it would stop at a full pipe.
+  // Later output is not needed, but a full pipe would block the service.
   private void keepReading() {
     Thread reader = new Thread(this::readOn, "reader");
     reader.setDaemon(true);
@@ -187,11 +193,11 @@ public final class RunningService implements AutoCloseable {
         said.add(line);
       }
     } catch (IOException e) {
-      // it was stopped: there is nothing more to read
+      // the service has stopped
     }
   }
 
-  /** A port that is free at this moment. */
+  /** Returns a port that is currently free. */
   public static int freePort() {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();

@@ -4,12 +4,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** One running demonstration for all tests that ask for it. */
+/** A JUnit parameter resolver that shares one running demo among all tests that request it. */
 public final class SharedService implements ParameterResolver {
   private static final OfTheProcess<RunningService> SERVICE =
       new OfTheProcess<>(RunningService::start);
 
-  /** The service. */
   public static RunningService get() {
     return SERVICE.get();
   }

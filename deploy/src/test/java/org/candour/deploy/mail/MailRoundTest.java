@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("database")
-@DisplayName("A round of sending")
+@DisplayName("A mail delivery run")
 class MailRoundTest {
   private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
   private static final PartnershipId KENT = new PartnershipId("kent");

@@ -69,7 +69,7 @@ class NoticeRoundTest {
     return Holder.ofPost(new PersonId(person), person, agency, post);
   }
 
-  /** The contact of each agency; all of them have an address, so that they can be told. */
+  /** Returns each agency's contact. All have an email address, so that they can be notified. */
   private static List<Holder> contacts() {
     return Stream.of(
             "county-council",
@@ -197,9 +197,7 @@ class NoticeRoundTest {
     }
   }
 
-  /**
-   * A server that does not know one of its ten people, and at another once says nothing for long.
-   */
+  /** A mail server that rejects one of the ten recipients and stalls once on another. */
   private static final class Difficult implements MessageHandler {
     private final List<String> taken;
     private final AtomicBoolean hangs;

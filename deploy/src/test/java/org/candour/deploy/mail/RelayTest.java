@@ -102,7 +102,7 @@ class RelayTest {
         "https://video.example.org/join?panel=1,2&word=" + "a".repeat(80));
   }
 
-  /** What a plain mail server has of it. */
+  /** Sends the email and returns what an unencrypted mail server received. */
   private static MimeMessage received(WrittenMail mail) throws Exception {
     GreenMail green = new GreenMail(new ServerSetup(0, HERE, ServerSetup.PROTOCOL_SMTP));
     green.start();
@@ -176,7 +176,7 @@ class RelayTest {
     }
   }
 
-  /** A server that takes no mail to somebody gone, and none now to somebody whose box is full. */
+  /** A mail server that rejects an unknown recipient permanently and a full mailbox temporarily. */
   private static final class Choosy implements MessageHandler {
     private final List<String> taken;
 
@@ -260,7 +260,7 @@ class RelayTest {
   class Encrypted {
     private static final char[] SECRET = "for-the-test".toCharArray();
 
-    /** A certificate for this computer, made for this test. */
+    /** Generates a certificate for localhost. */
     private static SSLContext certified(Path folder) throws Exception {
       Path store = folder.resolve("server.p12");
       Process made =

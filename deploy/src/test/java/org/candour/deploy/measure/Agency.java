@@ -17,9 +17,9 @@ import org.candour.spreadsheet.Column;
 import org.candour.spreadsheet.Spreadsheet;
 
 /**
- * Somebody of an agency that owes an answer in a case, with a long chronology.
+ * A simulated agency user who owes a return with a long chronology.
  *
- * @param answer where they answer
+ * @param answer the path of the return's page
  */
 record Agency(AtPages pages, String answer) {
   private static final String CASES = "/partnerships/" + SmallHeap.PARTNERSHIP + "/cases";
@@ -34,7 +34,7 @@ record Agency(AtPages pages, String answer) {
   private static final String NAME_POLICE =
       "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['tvp']}";
 
-  /** The police, once the business unit has begun a review and asked them. */
+  /** Has the business unit start a review and request a return, and returns the police user. */
   static Agency asked(FrontDoor door) throws IOException, InterruptedException {
     Client unit =
         new Client(
@@ -92,14 +92,14 @@ record Agency(AtPages pages, String answer) {
     return Sample.of(out.toByteArray());
   }
 
-  /** Sends the spreadsheet, and answers with the page that shows what was understood. */
+  /** Uploads the spreadsheet and returns the import preview page. */
   String sends(String name, Sample sheet) throws IOException, InterruptedException {
     String page = pages.send(answer + "/chronology/sheet", "file", name, sheet, 200);
     assertTrue(page.contains("Nothing is saved yet"), page);
     return page;
   }
 
-  /** Says that it is right. */
+  /** Confirms the import. */
   void saves(String page) throws IOException, InterruptedException {
     Map<String, String> form = AtPages.hidden(page, "name=\"read\"");
     form.put("how", "instead");

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Fifty people at once on the interface of the service as it is shipped, each with a request open
- * at any time. An answer that is not as it should be fails it. {@code deploy/measure api} runs it.
+ * Benchmarks the REST API of the packaged service with fifty simulated users, each with one request
+ * in flight at all times. Any unexpected response fails the run. Run by {@code deploy/measure api}.
  */
-@DisplayName("Figures of the interface")
+@DisplayName("Benchmark of the REST API")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class ApiFigures {
   private static final int PEOPLE = 50;
@@ -36,7 +36,7 @@ class ApiFigures {
     Path home = Path.of("target/it", "measure-home-" + UUID.randomUUID());
     try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
       List<Visitor> visitors = visitors(service);
-      run(visitors); // so that it is warm
+      run(visitors); // warm-up
       double[] half = new double[RUNS];
       double[] most = new double[RUNS];
       double[] rate = new double[RUNS];
@@ -63,7 +63,7 @@ class ApiFigures {
     }
   }
 
-  /** The invented people of the demonstration, again from the first when there are too few. */
+  /** Returns the demo users, repeating from the first if there are too few. */
   private static List<Visitor> visitors(RunningService service) throws Exception {
     HttpClient http =
         HttpClient.newBuilder()

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.deploy.launch.FrontDoor;
 
-/** Somebody who uses the pages of the service as a browser does, with the cookies of one. */
+/** An HTTP client that uses the service's pages as a browser does, with its cookies. */
 record AtPages(HttpClient http, URI service, String cookies, String formToken) {
   private static final Pattern FORM = Pattern.compile("(?s)<form\\b.*?</form>");
   private static final Pattern HIDDEN =
@@ -52,7 +52,7 @@ record AtPages(HttpClient http, URI service, String cookies, String formToken) {
     return expect(http.send(request(path).build(), BodyHandlers.ofInputStream()), 200).body();
   }
 
-  /** Where the first link of a page leads that begins and ends like this. */
+  /** Returns the target of the first link on the page that matches the pattern. */
   static String link(String page, String pattern) {
     Matcher link = Pattern.compile("href=\"(" + pattern + ")\"").matcher(page);
     if (!link.find()) {
@@ -61,7 +61,7 @@ record AtPages(HttpClient http, URI service, String cookies, String formToken) {
     return link.group(1);
   }
 
-  /** What nobody sees of the form in which this stands. */
+  /** Returns the hidden fields of the form that contains this text. */
   static Map<String, String> hidden(String page, String within) {
     String form =
         FORM.matcher(page)
@@ -81,7 +81,7 @@ record AtPages(HttpClient http, URI service, String cookies, String formToken) {
     return fields;
   }
 
-  /** Sends a form that is taken, and answers with where it leads. */
+  /** Submits a form that must be accepted and returns the redirect target. */
   String send(String path, Map<String, String> fields) throws IOException, InterruptedException {
     String form =
         fields.entrySet().stream()
@@ -98,7 +98,7 @@ record AtPages(HttpClient http, URI service, String cookies, String formToken) {
         .orElseThrow();
   }
 
-  /** Sends a form with a file, and answers with the page that comes. */
+  /** Submits a form with a file and returns the response page. */
   String send(String path, String field, String name, Sample file, int status)
       throws IOException, InterruptedException {
     String before = part("csrf") + formToken + "\r\n" + part(field + "\"; filename=\"" + name);

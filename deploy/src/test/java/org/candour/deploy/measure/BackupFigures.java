@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long it takes to back up a million entries and to restore them, each with the check of the
- * record. {@code deploy/measure backup} runs it.
+ * Benchmarks backing up and restoring a million entries, each including audit trail verification.
+ * Run by {@code deploy/measure backup}.
  */
-@DisplayName("Figures of backups")
+@DisplayName("Benchmark of backups")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class BackupFigures {
   private static final PartnershipId MODEL = new PartnershipId("mk-together");

@@ -15,21 +15,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * The service's store and a general case engine by turns, in one database. In each round both open
- * as many cases, bring them into mid-course and read all they have, so that both hold the same at
- * every turn. {@code deploy/measure beside} runs it.
+ * Benchmarks the service's store against a general-purpose case engine, alternating in one
+ * database. In each round both open the same number of cases, advance them part-way and read them
+ * all, so both always contain the same data. Run by {@code deploy/measure beside}.
  */
-@DisplayName("Figures beside a general engine")
+@DisplayName("Benchmark against a general-purpose case engine")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class BesideFigures {
   private static final int THREADS = 4;
   private static final int WARM = 2;
   private static final int RUNS = 3;
 
-  /** In each round. With fewer it is only a trial: Java is cold, and every case was read lately. */
+  /**
+   * Cases per round. A smaller number is only a smoke test: the JVM is cold and every case is
+   * cached.
+   */
   private static final int CASES = Integer.getInteger("candour.measure.cases", 1_000);
 
-  /** One engine with the cases that it has. */
+  /** One engine and its cases. */
   private record Turn(Side side, List<String> cases) {
     Turn(Side side) {
       this(side, Collections.synchronizedList(new ArrayList<>()));
@@ -46,13 +49,16 @@ class BesideFigures {
           * Rate.perSecond(THREADS, CASES, i -> entries.get(i).forEach(Runnable::run));
     }
 
-    /** Each once, the oldest first: more lie between two readings than the service keeps. */
+    /**
+     * Reads each case once, oldest first. More cases are read between two reads of one than the
+     * service caches.
+     */
     double readEach() throws Exception {
       side.aMinuteLater();
       return Rate.perSecond(THREADS, cases.size(), i -> side.read(cases.get(i)));
     }
 
-    /** Those that were read last, again and again. */
+    /** Repeatedly reads the most recently read cases. */
     double readAgain() throws Exception {
       List<String> lately = newest(CASES / 2);
       return Rate.perSecond(THREADS, 3 * CASES, i -> side.read(lately.get(i % lately.size())));
@@ -71,13 +77,16 @@ class BesideFigures {
     double perSecond(Turn turn) throws Exception;
   }
 
-  /** A kind of work, with how often a second each did it in every round. */
+  /** One operation, with each engine's throughput per second in every round. */
   private record Row(String what, int aim, Work work, List<Double> ours, List<Double> theirs) {
     Row(String what, int aim, Work work) {
       this(what, aim, work, new ArrayList<>(), new ArrayList<>());
     }
 
-    /** Each goes first by turns: the database is still writing for whoever went before. */
+    /**
+     * Alternates which engine goes first, because the database is still flushing the previous
+     * engine's writes.
+     */
     void take(Turn candour, Turn flowable) throws Exception {
       if (ours.size() % 2 == 0) {
         ours.add(work.perSecond(candour));
@@ -113,7 +122,7 @@ class BesideFigures {
         Side candour = new CandourSide(database.store());
         Side flowable = flowable(database.database().owner())) {
       DatabaseClient server = new DatabaseClient(database.home().folder());
-      // room for all of both, or the one with more bytes a case would wait for the disk
+      // enough memory for both, or the engine with larger cases would wait for the disk
       assertEquals(
           "",
           server.says(
@@ -134,7 +143,7 @@ class BesideFigures {
     }
   }
 
-  /** By its name, since it is compiled only where the build has Flowable. */
+  /** Loads the class by name, because it is compiled only when the build includes Flowable. */
   private static Side flowable(DatabaseLogin owner) throws ReflectiveOperationException {
     return Class.forName(Side.class.getPackageName() + ".FlowableSide")
         .asSubclass(Side.class)
@@ -169,7 +178,7 @@ class BesideFigures {
   private static final String THEIRS = "table_name rlike '^(ACT|FLW)_'";
   private static final String OURS = "not " + THEIRS;
 
-  /** Of these tables with their indexes. */
+  /** Returns the size of these tables, including their indexes. */
   private static double kilobytes(DatabaseClient server, String tables) {
     String from = " from information_schema.tables where table_schema = 'candour' and " + tables;
     server.says(

@@ -28,12 +28,15 @@ import org.candour.pathway.ReviewType;
 import org.candour.time.At;
 import org.candour.time.When;
 
-/** The service without its server: a child's rapid review by a shipped framework. */
+/**
+ * Candour's side of the comparison: the service without its server, running a child's rapid review
+ * under a bundled framework.
+ */
 final class CandourSide implements Side {
   private static final Who WHO = StoreGround.who(StoreGround.MODEL);
   private static final String REVIEW = "review-1";
 
-  /** It is for others to do: the business unit reports that they have. */
+  /** The step belongs to others, so the business unit reports it as done. */
   private static final Command.OnCase OF_OTHERS =
       step(REVIEW, "national-panel-notice", Map.of("panel-reference", new Value.Text("NP-1")));
 
@@ -101,7 +104,7 @@ final class CandourSide implements Side {
   public void read(String id) {
     CaseView view = casework.cases().view(WHO, id).orElseThrow();
     assertTrue(view.history().size() > ENTRIES);
-    // these are worked out only for whoever reads them
+    // these are computed lazily
     assertTrue(view.theirs().size() > 0);
     assertTrue(
         view.assessment().all().stream()

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Every row that one case is, as the service wrote them, table by table, parents first. */
+/** All the rows of one case as the service wrote them, by table, parents first. */
 record CaseRows(List<Copied> tables) {
-  /** The tables with the column that names the case. */
+  /** The tables, each with its case id column. */
   private static final List<Map.Entry<String, String>> TABLES =
       List.of(
           Map.entry("subject", "id"),
@@ -21,7 +21,7 @@ record CaseRows(List<Copied> tables) {
           Map.entry("case_party", "case_id"),
           Map.entry("due", "subject"));
 
-  /** From this table on, they are derived from the journal. */
+  /** The first projection table. It and those after it are derived from the journal. */
   private static final int DERIVED = 3;
 
   private static final int CHUNK = 500;
@@ -47,7 +47,7 @@ record CaseRows(List<Copied> tables) {
         .sum();
   }
 
-  /** Writes it as another case, rows of a kind in one batch. */
+  /** Writes the rows as another case, with one batch per table. */
   void write(Connection to, String partnership, String id, String reference) throws SQLException {
     for (int i = 0; i < tables.size(); i++) {
       tables.get(i).write(to, instead(i, partnership, id, reference, 0));
@@ -55,16 +55,16 @@ record CaseRows(List<Copied> tables) {
   }
 
   /**
-   * Writes many cases, each a copy of the next of these. Dates lie an hour apart from one thousand
-   * to the next; in the first thousand they are as the service derived them, so that the next entry
-   * changes none.
+   * Writes many cases, copying these in rotation. Dates shift by an hour for each thousand cases.
+   * The first thousand keep the dates that the service derived, so that the next entry changes
+   * none.
    */
   static void seed(Connection to, List<CaseRows> from, String partnership, int many)
       throws SQLException {
     seed(to, from, partnership, 0, many);
   }
 
-  /** The same where so many are there already. */
+  /** Seeds further cases when some exist already. */
   static void seed(Connection to, List<CaseRows> from, String partnership, int there, int many)
       throws SQLException {
     for (int first = there; first < many; first += CHUNK) {
@@ -84,12 +84,13 @@ record CaseRows(List<Copied> tables) {
   }
 
   /**
-   * Copies the first {@link #BLOCK} seeded cases once more, inside the database, with earlier
-   * dates. Their journals are left out: no list reads them.
+   * Copies the first {@link #BLOCK} seeded cases again inside the database, with earlier dates.
+   * Journals are omitted because no list reads them.
    */
   void multiply(Connection to, String partnership, int copy) throws SQLException {
     String begins = "02%04d".formatted(copy);
-    // from here, since MariaDB 11.4.5 refuses "insert ... select" for a table with a trigger
+    // copied through the client, because MariaDB 11.4.5 refuses "insert ... select" on a table with
+    // a trigger
     try (PreparedStatement insert = tables.get(0).insert(to)) {
       for (int i = 0; i < BLOCK; i++) {
         tables.get(0).add(insert, instead(0, partnership, begins + id(i).substring(6), "", 0));

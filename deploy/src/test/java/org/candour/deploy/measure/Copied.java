@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Rows of one table as they are in the database, to be written again under other names. */
+/** The rows of one table, to be written again under other ids. */
 record Copied(String table, List<String> columns, List<List<Object>> rows) {
 
-  /** What stands in a column instead of what was copied. */
+  /** Supplies the value to write in place of a copied column value. */
   @FunctionalInterface
   interface Instead {
     Object of(String column, Object value);
@@ -37,7 +37,7 @@ record Copied(String table, List<String> columns, List<List<Object>> rows) {
     }
   }
 
-  /** Every column of the row that stands next. */
+  /** Reads every column of the current row. */
   static List<Object> row(ResultSet found, int width) throws SQLException {
     List<Object> row = new ArrayList<>();
     for (int i = 1; i <= width; i++) {
@@ -66,7 +66,7 @@ record Copied(String table, List<String> columns, List<List<Object>> rows) {
     }
   }
 
-  /** All of them in one batch. */
+  /** Writes all rows in one batch. */
   void write(Connection to, Instead instead) throws SQLException {
     if (!rows.isEmpty()) {
       try (PreparedStatement insert = insert(to)) {

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Large files and long lists on their way in and out of the service as it is shipped, with a heap
- * of 512 MB, as a browser sends them. {@code deploy/measure files} runs it.
+ * Benchmarks uploading and downloading large files and long lists as a browser does, on the
+ * packaged service with a 512 MB heap. Run by {@code deploy/measure files}.
  */
-@DisplayName("Figures of files")
+@DisplayName("Benchmark of files")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class FileFigures {
   private static final int RUNS = 3;
@@ -56,7 +56,7 @@ class FileFigures {
     print("a file of 100 MB: in %.1f s, out %.1f s", Rate.median(in), Rate.median(out));
   }
 
-  /** From a spreadsheet, as people do it: it is read, looked at, and then saved. */
+  /** Imports a spreadsheet as a user does: upload, preview, save. */
   private static void chronology(Agency agency, String name, Sample sheet)
       throws IOException, InterruptedException {
     double[] read = new double[RUNS];

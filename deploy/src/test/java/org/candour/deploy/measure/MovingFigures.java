@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A next version of a policy, in which every limit in working days is a day longer, tried on five
- * thousand running cases; what a closed day would move in them; and a thousand that are moved to
- * that version. {@code deploy/measure moves} runs it.
+ * Benchmarks a dry run on five thousand open cases of a policy version in which every working-day
+ * limit is one day longer, the impact of a closed day on them, and the migration of a thousand to
+ * that version. Run by {@code deploy/measure moves}.
  */
-@DisplayName("Figures of trials and moves")
+@DisplayName("Benchmark of dry runs and case migrations")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class MovingFigures {
   private static final int TRIED = 5_000;
@@ -90,7 +90,7 @@ class MovingFigures {
   private static double finished(BehindThePages behind, String partnership) {
     long begin = System.nanoTime();
     while (behind.next(new PartnershipId(partnership), "measure")) {
-      // until nothing is left
+      // until no work remains
     }
     return (System.nanoTime() - begin) / 1e9;
   }

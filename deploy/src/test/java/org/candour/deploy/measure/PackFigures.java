@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long somebody waits for a pack of some 300 pages, from the press of the button to the PDF, as
- * the first one after a start and with a heap of 512 MB: a long chronology, attached files and
- * scans. {@code deploy/measure packs} runs it.
+ * Benchmarks the wait from button press to PDF for a pack of about 300 pages with a long
+ * chronology, attachments and scans. It is the first pack after startup, with a 512 MB heap. Run by
+ * {@code deploy/measure packs}.
  */
-@DisplayName("Figures of packs")
+@DisplayName("Benchmark of packs")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class PackFigures {
   private static final int ENTRIES = 600;
@@ -52,7 +52,7 @@ class PackFigures {
       worked = running.processorTime() - worked;
       double most = running.mostMemory();
       byte[] file = manager.file(AtPages.link(page, "[^\"]+/pdf")).readAllBytes();
-      Files.write(Path.of("target", "measured-pack.pdf"), file); // to be looked at
+      Files.write(Path.of("target", "measured-pack.pdf"), file); // for visual inspection
       try (PDDocument pdf = Loader.loadPDF(file)) {
         assertTrue(pdf.getNumberOfPages() >= 300, pdf.getNumberOfPages() + " pages");
         System.out.printf(
@@ -69,7 +69,7 @@ class PackFigures {
     }
   }
 
-  /** Looks again, as the page does by itself. */
+  /** Polls until the pack is ready, as the page does. */
   private static String whenMade(AtPages manager, String pack)
       throws IOException, InterruptedException {
     String page = manager.page(pack);
@@ -80,7 +80,7 @@ class PackFigures {
     return page;
   }
 
-  /** Sends the answer of an agency, with its chronology. */
+  /** Submits an agency's return with its chronology. */
   private static void answers(Agency agency) throws IOException, InterruptedException {
     agency.saves(agency.sends("ours.csv", Agency.csv(ENTRIES)));
     Map<String, String> form =
@@ -125,11 +125,11 @@ class PackFigures {
     }
   }
 
-  /** A picture as large as one of a page that was scanned. */
+  /** Returns an image with the file size of a scanned page. */
   private static byte[] scan() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(1654, 2339, BufferedImage.TYPE_BYTE_GRAY), "jpeg", out);
-    byte[] noise = new byte[SCAN]; // behind its end, where nothing reads it
+    byte[] noise = new byte[SCAN]; // padding after the end of the image, which decoders ignore
     new Random(1).nextBytes(noise);
     out.write(noise);
     return out.toByteArray();

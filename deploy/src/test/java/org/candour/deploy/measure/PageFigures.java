@@ -15,26 +15,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long the running service takes for the page of a case and for the work list, with a thousand
- * open cases in a partnership and then with twenty thousand: copies of its invented ones. {@code
- * deploy/measure pages} runs it.
+ * Benchmarks the case page and the work list on the running service, with a thousand and then
+ * twenty thousand open cases in a partnership, copied from its demo cases. Run by {@code
+ * deploy/measure pages}.
  */
-@DisplayName("Figures of pages")
+@DisplayName("Benchmark of pages")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class PageFigures {
   private static final String HERE = "/p/" + SmallHeap.PARTNERSHIP;
   private static final int TIMES = 21;
   private static final int WARM_UP = 4;
 
-  /** A prime, so that no case is asked for twice, and each invented one has its turn. */
+  /** A prime, so that no case is requested twice and every demo case is covered. */
   private static final int STRIDE = 7919;
 
-  /** The copies have the hashes of other journals, so no head is signed over them. */
+  /** The copies have the hashes of other journals, so no tree head is signed over them. */
   static final Map<String, String> NO_SIGNING = Map.of("CANDOUR_HEADS_SECONDS", "3600");
 
   private int asked;
 
-  /** Milliseconds from the request to the last byte: the median of each page. */
+  /** The median time for each page, in milliseconds from request to last byte. */
   private record Taken(double aCase, double mine, double everybodys) {}
 
   @Test

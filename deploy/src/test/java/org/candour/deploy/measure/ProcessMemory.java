@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a process holds in memory, as the system counts it, in megabytes. */
+/** Reads a process's memory use, as the operating system reports it, in megabytes. */
 final class ProcessMemory {
   private ProcessMemory() {}
 
@@ -12,7 +12,7 @@ final class ProcessMemory {
     return of(process, "VmRSS");
   }
 
-  /** The most that it has held since it began. */
+  /** Returns the peak since the process started. */
   static double most(ProcessHandle process) throws IOException {
     return of(process, "VmHWM");
   }

@@ -12,11 +12,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
-/** How much work is done a second. */
+/** Measures throughput per second. */
 final class Rate {
   private Rate() {}
 
-  /** Each thread does its own work again and again, until the time is over. */
+  /** Runs each task repeatedly on its own thread until the time is up. */
   static double perSecond(Duration length, List<? extends Runnable> works) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(works.size());
     try {
@@ -36,7 +36,7 @@ final class Rate {
     }
   }
 
-  /** So many pieces of work, numbered from 0: each thread takes the next. */
+  /** Runs a fixed number of tasks, numbered from 0, with each thread taking the next. */
   static double perSecond(int threads, int pieces, IntConsumer work) throws Exception {
     AtomicInteger next = new AtomicInteger();
     Callable<Void> each =

@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The same work by plain JDBC on one connection: the rows that the service reads and writes for it,
- * each kind by one statement or in one batch, in one transaction that is as durable.
+ * The plain JDBC baseline: reads and writes the same rows as the service on one connection, with
+ * one statement or batch per kind, in one equally durable transaction.
  */
 record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
     implements AutoCloseable {
   private static final String P = StoreGround.SMALL;
 
-  /** What the service wrote for one referral and for one recording of facts is written again. */
+  /**
+   * Uses the rows that the service wrote for one referral and one recording of facts as templates.
+   */
   static Raw after(String opened, String recorded) throws SQLException {
     Connection connection = StoreGround.connect();
     String last =
@@ -115,7 +117,7 @@ record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
   private static final String VALUES =
       "select * from personal_value where partnership = ? and subject = ? order by place, id";
 
-  /** What tells who somebody is and by which policy they act. */
+  /** Reads the rows that identify the user and the policy in force. */
   private void who() throws SQLException {
     read("select max(version) from framework where partnership = ?", P);
     read("select * from calendar where partnership = ?", P);

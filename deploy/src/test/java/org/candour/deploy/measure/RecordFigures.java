@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long it takes to verify a million entries, and to sign the head of a partnership that has
- * them: the interval of the job and this together are the window in which an entry is not yet
- * protected. {@code deploy/measure record} runs it.
+ * Benchmarks verifying a million entries and signing the tree head of a partnership that has them.
+ * The signing time plus the job's interval is the window in which an entry is not yet protected.
+ * Run by {@code deploy/measure record}.
  */
-@DisplayName("Figures of the record")
+@DisplayName("Benchmark of the audit trail")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class RecordFigures {
   private static final PartnershipId MODEL = new PartnershipId("mk-together");
@@ -79,7 +79,7 @@ class RecordFigures {
     }
   }
 
-  /** Processor time of this process, in nanoseconds. */
+  /** Returns this process's CPU time in nanoseconds. */
   private static long cpu() {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
@@ -88,7 +88,7 @@ class RecordFigures {
     return SigningKey.ofPem(Files.readString(Path.of(setting("heads.key"))));
   }
 
-  /** The case with the most entries. */
+  /** Returns the case with the most entries. */
   private static String longest(OpenStore store) {
     return store.inTransaction(
         tx ->
@@ -104,7 +104,7 @@ class RecordFigures {
     }
   }
 
-  /** One more entry in each of some cases, by copying what the last one is. */
+  /** Appends one entry to some of the cases by copying their last one. */
   private static void grow(OpenStore store) {
     for (int i = 0; i < GROWN; i++) {
       String id = Seeded.id(i * (CASES / GROWN));

@@ -15,24 +15,24 @@ import org.candour.casework.store.Store;
 import org.candour.config.published.PublishedPolicies;
 
 /**
- * A case read with its reading recorded and without, by turns in one run. Both go through the same
- * stand-in for the store, which in one of them keeps no reading.
+ * Measures the overhead of the access log by alternately reading a case with and without it. Both
+ * variants use the same store proxy, which drops the log entry in one of them.
  */
 record Recording(Casework with, Casework without, int cases) {
   private static final Duration RUN = Duration.ofSeconds(2);
   private static final int RUNS = 5;
 
-  /** So few that all of them have been opened before anything is measured. */
+  /** Few enough that every case has been read before measurement starts. */
   private static final int FEWER = 50;
 
-  /** A clock that goes on a minute at each look, so that no opening is the same again. */
+  /** Uses a clock that advances a minute on every call, so that no read counts as a repeat. */
   static Recording everyTimeAnew(Store store) {
     Instant begin = Instant.now();
     AtomicLong minutes = new AtomicLong();
     return of(store, () -> begin.plusSeconds(60 * minutes.getAndIncrement()), StoreGround.FEW);
   }
 
-  /** A clock that stands still: every opening but the first is the same again. */
+  /** Uses a fixed clock, so that every read after the first counts as a repeat. */
   static Recording theSameAgain(Store store) {
     Instant now = Instant.now();
     return of(store, () -> now, FEWER);
@@ -74,7 +74,7 @@ record Recording(Casework with, Casework without, int cases) {
             }));
   }
 
-  /** Prints milliseconds of each and the median ratio. */
+  /** Prints each variant's time in milliseconds and the median ratio. */
   void print(String what) throws Exception {
     AtomicInteger next = new AtomicInteger();
     double[] recorded = new double[RUNS];

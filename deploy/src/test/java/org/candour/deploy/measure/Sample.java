@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 
-/** A file that is sent: parts of it may stand in it again and again, so that it takes no memory. */
+/** A file to upload. Its parts may repeat, so that a large file needs little memory. */
 record Sample(List<byte[]> parts) {
   private static final int MEGABYTE = 1 << 20;
 
@@ -21,7 +21,7 @@ record Sample(List<byte[]> parts) {
     return new Sample(List.of(whole));
   }
 
-  /** What begins and ends like a PDF, and is noise between. */
+  /** Returns random bytes that begin and end like a PDF. */
   static Sample noise(int megabytes) {
     byte[] start = "%PDF-1.7\n".getBytes(StandardCharsets.US_ASCII);
     byte[] end = "\n%%EOF\n".getBytes(StandardCharsets.US_ASCII);

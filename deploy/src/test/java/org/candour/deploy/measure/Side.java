@@ -2,27 +2,32 @@ package org.candour.deploy.measure;
 
 import java.util.List;
 
-/** One of two engines that do the same work. Each method fails where its work was not done. */
+/**
+ * One of the two engines in the comparison benchmark. Each method fails if its work was not
+ * actually done.
+ */
 interface Side extends AutoCloseable {
-  /** How many entries bring a case into mid-course: six steps are done, three facts recorded. */
+  /**
+   * The number of entries that take a case part-way: six completed steps and three recorded facts.
+   */
   int ENTRIES = 9;
 
-  /** The rows of a page. */
+  /** The number of rows on a page. */
   int PAGE = 25;
 
-  /** Opens a case, and says by what it is found. */
+  /** Opens a case and returns its id. */
   String open();
 
-  /** The entries of a case that was just opened, to be recorded in this order. */
+  /** Returns the entries for a newly opened case, to be recorded in this order. */
   List<Runnable> entries(String id);
 
-  /** Reads a case in mid-course, whole and with its history. */
+  /** Reads a part-way case in full, including its history. */
   void read(String id);
 
-  /** Reads the first page of what is overdue in a year. */
+  /** Reads the first page of what will be overdue in a year. */
   void overdue();
 
-  /** Lets time pass, so that what is done once a minute is done again. */
+  /** Advances the clock, so that once-a-minute work happens again. */
   default void aMinuteLater() {}
 
   @Override

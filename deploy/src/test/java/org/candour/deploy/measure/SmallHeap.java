@@ -19,7 +19,7 @@ import org.candour.persistence.OpenStore;
 import org.candour.persistence.Stores;
 import org.candour.persistence.row.Address;
 
-/** The service on a fresh home, with a heap of 512 MB, and else as Java runs it unless told. */
+/** The service in a fresh data directory, with a 512 MB heap and otherwise default JVM options. */
 record SmallHeap(RunningService service, FrontDoor door, Path gcLog) implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
   static final FrontDoor.Person MANAGER = new FrontDoor.Person(PARTNERSHIP, "grace-adeyemi");
@@ -45,17 +45,17 @@ record SmallHeap(RunningService service, FrontDoor door, Path gcLog) implements 
     }
   }
 
-  /** Somebody of the business unit, signed in. */
+  /** Returns a signed-in member of the business unit. */
   AtPages manager() throws IOException, InterruptedException {
     return AtPages.of(door, MANAGER);
   }
 
-  /** The most that the service has held in memory so far, heap and all, in megabytes. */
+  /** Returns the service's peak memory use so far, including the heap, in megabytes. */
   double mostMemory() throws IOException {
     return ProcessMemory.most(service.process());
   }
 
-  /** How long the processors have worked for the service so far, in seconds. */
+  /** Returns the service's CPU time so far, in seconds. */
   double processorTime() {
     return service.process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
   }

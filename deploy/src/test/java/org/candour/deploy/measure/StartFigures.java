@@ -15,17 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How long it takes from the launch to the first page, in an empty home and in one that served
- * before, and what memory the service and its database hold at rest. {@code deploy/measure start}
- * runs it.
+ * Benchmarks the time from launch to the first page, with an empty and with a used data directory,
+ * and the idle memory of the service and its database. Run by {@code deploy/measure start}.
  */
-@DisplayName("Figures of a start")
+@DisplayName("Benchmark of startup")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class StartFigures {
   private static final int RUNS = 3;
   private static final long REST = 10_000;
 
-  /** One start: seconds to the first page, megabytes of the service and of the database. */
+  /** One start: seconds to the first page, and megabytes used by the service and the database. */
   private record Start(double seconds, double service, double database) {}
 
   @Test

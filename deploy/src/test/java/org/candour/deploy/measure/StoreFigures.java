@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * What the service does with a case, engine and all, beside plain JDBC that reads and writes the
- * same rows; the overdue page at 1,000 and at 20,000 open cases, and the work list at 150,000.
- * {@code deploy/measure store} runs it.
+ * Benchmarks case operations, including the engine, against plain JDBC on the same rows. Also
+ * measures the overdue page at 1,000 and 20,000 open cases, and the work list at 150,000. Run by
+ * {@code deploy/measure store}.
  */
-@DisplayName("Figures of the store")
+@DisplayName("Benchmark of the store")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class StoreFigures {
   private static final Duration RUN = Duration.ofSeconds(2);
@@ -39,12 +39,12 @@ class StoreFigures {
   private static final Lists.Wanted EVERYBODYS = new Lists.Wanted(false, Lists.Wanted.Due.ALL);
   private static final Lists.Wanted OWN = new Lists.Wanted(true, Lists.Wanted.Due.ALL);
 
-  /** Of an agency: only some cases open for him. */
+  /** An agency user, who can access only some cases. */
   private static final PersonId CONTACT = new PersonId("tom-ferris");
 
   private static final Duration YEAR = Duration.ofDays(365);
 
-  /** Work on a case by the service, and the same by one connection of plain JDBC. */
+  /** A case operation through the service, and its equivalent on one plain JDBC connection. */
   private record Pair(String what, Runnable service, Consumer<Raw> raw) {}
 
   @Test
@@ -73,7 +73,7 @@ class StoreFigures {
   private static List<Pair> pairs(StoreGround ground) {
     AtomicInteger next = new AtomicInteger();
     int half = StoreGround.FEW / 2;
-    // each side has cases of its own, so that neither lengthens the other's journals
+    // each side has its own cases, so that neither lengthens the other's journals
     return List.of(
         new Pair(
             "read a case",
@@ -121,7 +121,7 @@ class StoreFigures {
     }
   }
 
-  /** The page in two partnerships by turns, so that each ratio is of one run. */
+  /** Measures the page in two partnerships alternately, so that each ratio comes from one run. */
   private static void pages(StoreGround ground, Raw raw) throws Exception {
     print("%-26s %14s %14s %7s", "milliseconds", "1,000 cases", "20,000 cases", "times");
     for (int threads : new int[] {1, 4}) {
@@ -175,12 +175,12 @@ class StoreFigures {
     return 1e3 * threads / Rate.perSecond(RUN, Collections.nCopies(threads, page));
   }
 
-  /** By then every date of the copied cases has passed. */
+  /** Returns a time by which every deadline of the copied cases has passed. */
   private static Instant inAYear() {
     return Instant.now().plus(YEAR);
   }
 
-  /** The rows of a page. */
+  /** Reads one page of overdue rows. */
   private static final int PAGE = 25;
 
   private static void overdue(StoreGround ground, String in) {
@@ -201,7 +201,7 @@ class StoreFigures {
     }
   }
 
-  /** All the cases there are by now are copies but for a handful. */
+  /** Reports the storage size. By now all but a handful of the cases are copies. */
   private static void size(StoreGround ground, Connection connection) throws SQLException {
     double cases = StoreGround.FEW + StoreGround.MANY;
     print("%-26s %14s %14s", "a case", "rows", "bytes");
@@ -219,7 +219,7 @@ class StoreFigures {
       "select table_name, data_length + index_length from information_schema.tables"
           + " where table_schema = database() and table_name = ";
 
-  /** What the server counted during one piece of work: nobody else uses it. */
+  /** Returns the server's statement count for this work. The server has no other clients. */
   private static long statements(Connection connection, Runnable work) throws SQLException {
     long before = sent(connection);
     work.run();

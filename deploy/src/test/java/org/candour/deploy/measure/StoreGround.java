@@ -33,9 +33,9 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.On;
 
 /**
- * The service without its server, on the database it ships with: the demonstration's partnerships,
- * and two copies of one of them, with a thousand and with twenty thousand open cases. The copied
- * cases are the rows that the service wrote for the invented cases that are open, under other ids.
+ * Benchmark fixture: the service without its application server, on the embedded database. It has
+ * the demo partnerships and two copies of one of them, with a thousand and twenty thousand open
+ * cases. The copied cases are the rows of the open demo cases under new ids.
  */
 record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     implements AutoCloseable {
@@ -49,7 +49,10 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
   static final String MODEL = "mk-together";
   private static final PersonId PERSON = new PersonId("grace-adeyemi");
 
-  /** Whose lists are measured: somebody of the business unit, for whom every case opens. */
+  /**
+   * Returns the access scope whose lists are measured: a business unit member, who can access every
+   * case.
+   */
   static OpenTo team() {
     return new OpenTo(PERSON, true, Set.of(), LocalDate.now(ZoneOffset.UTC));
   }
@@ -59,7 +62,7 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     PublishedPolicies texts = new PublishedPolicies();
     OpenStore store = Stores.open(setting("url"), setting("user"), setting("password"), 6);
     Casework casework = new Casework(store, new Policies(texts), clock);
-    // it asks nothing of the settings when told to open
+    // it reads no settings when called directly
     new Demonstration(
             null, new PartnershipOpening(store, texts, clock), casework, new WithoutFiles(), clock)
         .open();
@@ -98,7 +101,7 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     copyJournal(connection, copy);
   }
 
-  /** The partnership's own journal, by which somebody may close its days. */
+  /** Copies the partnership's own journal, which authorises users to close its days. */
   private static void copyJournal(Connection connection, String copy) throws SQLException {
     String theirs = Ids.ofPartnership(new PartnershipId(MODEL));
     String its = Ids.ofPartnership(new PartnershipId(copy));
@@ -133,7 +136,10 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     }
   }
 
-  /** Two more partnerships, for lists only: nothing is opened in them meanwhile. */
+  /**
+   * Seeds two more partnerships for the list benchmarks only. No cases are opened in them during
+   * the run.
+   */
   void seedLists() throws SQLException {
     try (Connection connection = connect()) {
       for (String copy : List.of(SHORT_LIST, LONG_LIST)) {
@@ -150,7 +156,7 @@ record StoreGround(OpenStore store, Casework casework, List<CaseRows> cases)
     return new Who(new PartnershipId(partnership), PERSON);
   }
 
-  /** How many rows of a table one case is, of all its tables where none is named. */
+  /** Returns the rows per case in one table, or in all tables if none is named. */
   double rows(String table) {
     return cases.stream().mapToInt(one -> one.count(table)).average().orElseThrow();
   }

@@ -13,9 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Somebody who uses the interface: mostly they read a case or the work list, now and then they list
- * meetings or record an entry. Of twenty requests nine read a case, six the work list, three the
- * meetings, two record.
+ * A simulated REST API user. Of every twenty requests, nine read a case, six read the work list,
+ * three list meetings and two record an entry.
  */
 final class Visitor {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -40,9 +39,8 @@ final class Visitor {
   }
 
   /**
-   * Looks at the cases there are, before anything is measured. Those of which this person is shown
-   * no fact, since they have not declared what is asked first, are left alone. Whoever scrutinises
-   * records no facts, and reads the case instead.
+   * Discovers the cases before measurement starts. Skips those that show this user no facts because
+   * of an outstanding declaration. A scrutineer cannot record facts and reads the case instead.
    */
   void lookAround() throws IOException, InterruptedException {
     for (JsonNode row : ask("/cases").path("cases")) {
@@ -60,7 +58,7 @@ final class Visitor {
     return JSON.readTree(http.send(request(path).GET().build(), BodyHandlers.ofString()).body());
   }
 
-  /** An entry that says again what is known of the case already. */
+  /** Builds an entry that repeats a known fact of the case. */
   private static String says(JsonNode facts) {
     JsonNode said = facts.get(0);
     for (JsonNode fact : facts) {
@@ -73,7 +71,7 @@ final class Visitor {
         + "}}";
   }
 
-  /** So many requests, one after the other: how long each took, in milliseconds. */
+  /** Sends this many requests in sequence and returns their latencies in milliseconds. */
   double[] uses(int requests) throws IOException, InterruptedException {
     double[] millis = new double[requests];
     for (int i = 0; i < requests; i++) {
@@ -88,7 +86,7 @@ final class Visitor {
     return millis;
   }
 
-  /** What was not answered as it should be. */
+  /** Returns the unexpected responses. */
   List<String> wrong() {
     return wrong;
   }

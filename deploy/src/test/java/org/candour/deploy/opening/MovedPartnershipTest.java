@@ -148,7 +148,7 @@ class MovedPartnershipTest {
         sealedBy);
   }
 
-  /** How it ended, and what was said. */
+  /** Runs the import and returns its exit status and output. */
   private static String imported(Path whole) throws IOException {
     DatabaseLogin owner = to.database().owner();
     ByteArrayOutputStream said = new ByteArrayOutputStream();
@@ -208,7 +208,7 @@ class MovedPartnershipTest {
     assertTrue(again.contains("is on this installation already"), again);
   }
 
-  /** As earlier releases wrote it. */
+  /** Covers the unsigned archives that earlier releases wrote. */
   @Test
   void says_what_could_not_be_checked_where_its_file_has_no_seal() throws Exception {
     Path plain = file.resolveSibling("dudley.zip");
@@ -247,7 +247,7 @@ class MovedPartnershipTest {
         Files.writeString(file.resolveSibling("x.zip"), "x"));
   }
 
-  /** The same file with one of its files changed. */
+  /** Returns a copy of the archive with one of its files changed. */
   private static Path bent(String name, UnaryOperator<String> change, boolean listed)
       throws IOException {
     Map<String, String> all = new LinkedHashMap<>();

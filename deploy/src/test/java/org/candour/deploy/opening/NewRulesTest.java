@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two people each set a quorum, and each form gives the next free number: ST-A-10. */
+/** Two users each set a quorum, and both forms assign the next free rule number, ST-A-10. */
 @Tag("database")
 @DisplayName("Two new rules have two numbers")
 class NewRulesTest {

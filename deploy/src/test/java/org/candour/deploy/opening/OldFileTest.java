@@ -23,9 +23,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Somebody keeps the policy in a file, and others rename the schools and the hospitals. */
+/** One user keeps the policy in a file while others rename the schools and the hospitals. */
 @Tag("database")
-@DisplayName("An old file")
+@DisplayName("An outdated policy file")
 class OldFileTest {
   private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
   private static final LocalDate FEBRUARY = LocalDate.of(2027, 2, 1);
@@ -76,7 +76,7 @@ class OldFileTest {
     assertFalse(newest.asks() || newest.older());
   }
 
-  /** The form shows the newest text, and somebody pastes their old one over it. */
+  /** The form shows the newest text, and a user pastes their outdated copy over it. */
   @Test
   void keeps_what_others_changed_also_where_it_is_pasted() {
     PolicyOffice office = PolicyOffice.begun(own, "westfile");

@@ -22,7 +22,10 @@ import org.candour.persistence.Schema;
 import org.candour.persistence.Stores;
 import org.candour.proof.HeadsFolder;
 
-/** A fresh installation without its server: a home, a database and the store on it. */
+/**
+ * Test fixture: a fresh installation without its application server, made up of a data directory, a
+ * database and a store.
+ */
 public record OwnDatabase(Home home, EmbeddedDatabase database, OpenStore store)
     implements AutoCloseable {
   public static final PublishedPolicies TEXTS = new PublishedPolicies();
@@ -37,12 +40,12 @@ public record OwnDatabase(Home home, EmbeddedDatabase database, OpenStore store)
         home, database, Stores.open(runtime.url(), runtime.user(), runtime.password(), 4));
   }
 
-  /** What is done there, at this moment. */
+  /** Returns the services with the clock fixed at this time. */
   public Casework at(Instant now) {
     return new Casework(store, new Policies(TEXTS), InstantSource.fixed(now));
   }
 
-  /** The files that are attached there, under a key of this installation's own. */
+  /** Returns the attachment service, which uses this installation's own key. */
   Attachments files(Instant now) throws IOException {
     return new Attachments(
         store, new Policies(TEXTS), InstantSource.fixed(now), Vault.of(FileKeys.read(filesKey())));

@@ -26,18 +26,20 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** One partnership on one day, with the people who run it and change its policy. */
+/**
+ * Test fixture: one partnership on one day, with the business unit members who change its policy.
+ */
 record PolicyOffice(OwnDatabase own, PartnershipId p, Instant now) {
   static final Instant TODAY = Instant.parse("2026-12-21T10:00:00Z");
 
-  /** The name of the first organisation, which no example minds. */
+  /** The name of the first organisation, on which no example depends. */
   static final String FIRST_NAME = "(?s)(\nagencies:.*?name: )([A-Z][a-z]+)";
 
   static final PersonId ANN = new PersonId("ann");
   static final PersonId BEN = new PersonId("ben");
   static final PersonId CAT = new PersonId("cat");
 
-  /** One that ships, with Ann and Ben in this post. */
+  /** Opens a bundled partnership with Ann and Ben in this post. */
   static PolicyOffice open(OwnDatabase own, String partnership, String agency, String post) {
     PolicyOffice office = new PolicyOffice(own, new PartnershipId(partnership), TODAY);
     PartnershipOpening opening =
@@ -51,7 +53,7 @@ record PolicyOffice(OwnDatabase own, PartnershipId p, Instant now) {
     return office;
   }
 
-  /** One that began with a template, which Ann, Ben and Cat run. */
+  /** Opens a partnership from a template, with Ann, Ben and Cat as its business unit. */
   static PolicyOffice begun(OwnDatabase own, String partnership) {
     PolicyOffice office = new PolicyOffice(own, new PartnershipId(partnership), TODAY);
     LocalDate today = Civil.dayOf(TODAY);
@@ -111,7 +113,7 @@ record PolicyOffice(OwnDatabase own, PartnershipId p, Instant now) {
     return casework().partnerships().caller(who(ANN)).orElseThrow().framework().version();
   }
 
-  /** Ann begins a draft, and leaves any other for later. */
+  /** Ann starts a draft and sets any other aside. */
   DraftView begun(Command.OnPolicy begin) {
     casework()
         .drafts()
@@ -124,7 +126,7 @@ record PolicyOffice(OwnDatabase own, PartnershipId p, Instant now) {
     return begun(new Command.BeginDraft(Optional.of(version), Optional.empty()));
   }
 
-  /** The draft once somebody has written something else in it. */
+  /** Replaces text in the draft as this person and returns the result. */
   DraftView changed(PersonId person, DraftView draft, String was, String is) {
     return draft(
         person,
@@ -135,7 +137,7 @@ record PolicyOffice(OwnDatabase own, PartnershipId p, Instant now) {
             draft.policy().examples()));
   }
 
-  /** Ann renames the first organisation, which no example minds. */
+  /** Ann renames the first organisation, on which no example depends. */
   DraftView renamed() {
     return changed(
         ANN,
@@ -150,13 +152,13 @@ record PolicyOffice(OwnDatabase own, PartnershipId p, Instant now) {
         new Command.SendDraft(draft.draft().id(), draft.draft().revision(), from, "A new name."));
   }
 
-  /** Sent by Ann and approved by Ben. */
+  /** Ann submits the draft and Ben approves it. */
   VersionView approved(DraftView draft, LocalDate from) {
     VersionView waits = done(sent(draft, from));
     return done(version(BEN, new Command.ApproveVersion(waits.version(), waits.sha256())));
   }
 
-  /** Ann withdraws it. */
+  /** Ann withdraws the version. */
   VersionView withdrawn(VersionView version) {
     return done(version(ANN, new Command.WithdrawVersion(version.version(), "Too soon.")));
   }

@@ -63,7 +63,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A database is lost after a backup was made, something was erased since, and some was written. */
+/**
+ * The database is lost after a backup. Some data was erased and some written after the backup was
+ * taken.
+ */
 @Tag("database")
 @DisplayName("A database that was lost and restored from its backup")
 class RestoredDatabaseTest {
@@ -158,7 +161,7 @@ class RestoredDatabaseTest {
     return done(outcome).reference();
   }
 
-  /** A partnership that keeps cases opened by mistake for a month, and one such case. */
+  /** Creates a partnership that retains cases opened by mistake for a month, and one such case. */
   private static RecordOf ofLastSpring() {
     Octets text =
         Octets.utf8(
@@ -182,7 +185,7 @@ class RestoredDatabaseTest {
     return its;
   }
 
-  /** Reported, so that it is recorded whatever it lacks. */
+  /** Creates the case as a report, so that it is recorded even if incomplete. */
   private static RecordOf ofDudley(Instant now) {
     Command.Refer referral =
         new Command.Refer(
@@ -321,7 +324,7 @@ class RestoredDatabaseTest {
   @Test
   void goes_on_without_what_was_erased_and_says_what_was_lost() throws Exception {
     bad_backups_are_refused();
-    copy(from.heads(), to.heads()); // that folder was on another machine, and is still there
+    copy(from.heads(), to.heads()); // that directory was on another machine and survived
     String said = restored(backup, keys.toString());
     assertTrue(said.startsWith("0 "), said);
     assertTrue(said.contains("erased again when the service starts"), said);
@@ -416,7 +419,7 @@ class RestoredDatabaseTest {
     assertTrue(said.contains(because), said);
   }
 
-  /** The same backup with one of its files changed, or without it. */
+  /** Returns a copy of the backup with one file changed or removed. */
   private static Path bent(String name, String content) throws IOException {
     Path bent = backup.resolveSibling(UUID.randomUUID().toString());
     copy(backup, bent);
@@ -428,7 +431,7 @@ class RestoredDatabaseTest {
     return bent;
   }
 
-  /** By somebody who changed the manifest too. */
+  /** Returns a tampered backup whose manifest was changed to match. */
   private static Path listed(String name, String content) throws IOException {
     Path bent = bent(name, content);
     Path manifest = bent.resolve("manifest.txt");

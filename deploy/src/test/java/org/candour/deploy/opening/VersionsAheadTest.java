@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first version renames the schools, the second, made from it, the hospitals. */
+/** The first version renames the schools. The second, based on it, renames the hospitals. */
 @Tag("database")
 @DisplayName("Versions that are still to take effect")
 class VersionsAheadTest {
@@ -189,7 +189,7 @@ class VersionsAheadTest {
     done(office.sent(next, between));
   }
 
-  /** What was returned leaves its number to the next that is sent. */
+  /** A returned version frees its number for the next one submitted. */
   @Test
   void are_approved_by_whoever_wrote_in_another_of_the_same_number() {
     PolicyOffice office = PolicyOffice.begun(own, "upshire");
@@ -208,7 +208,7 @@ class VersionsAheadTest {
     assertEquals(Stands.SCHEDULED, done(office.version(BEN, approval(second))).stands());
   }
 
-  /** What goes out some minutes later: to whom, and what stands in it. */
+  /** Returns the emails sent a few minutes later, as text by recipient. */
   private static Map<String, String> mails(PolicyOffice office) {
     OutgoingMail outgoing =
         new OutgoingMail(

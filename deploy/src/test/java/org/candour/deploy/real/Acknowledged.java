@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the service said that it has saved, and for how long it saved nothing for anybody. */
+/** Tracks the writes that the service acknowledged and the longest time without any write. */
 final class Acknowledged {
   private final Map<String, Integer> entries = new ConcurrentHashMap<>();
   private final Map<String, String> notes = new ConcurrentHashMap<>();
@@ -14,13 +14,13 @@ final class Acknowledged {
   private final AtomicLong last = new AtomicLong(System.nanoTime());
   private final AtomicLong gap = new AtomicLong();
 
-  /** One more entry of a case; the first is that it was referred. */
+  /** Records one more entry of a case. The first is its referral. */
   void entry(String reference) {
     entries.merge(reference, 1, Integer::sum);
     written();
   }
 
-  /** Somebody's own note on a case. */
+  /** Records a private note on a case. */
   void note(String id, String reference) {
     notes.put(id, reference);
     written();
@@ -44,7 +44,7 @@ final class Acknowledged {
     return writes.get();
   }
 
-  /** The longest time without a write since this was last asked. */
+  /** Returns the longest time without a write since the last call. */
   Duration gap() {
     return Duration.ofNanos(gap.getAndSet(0));
   }

@@ -38,7 +38,7 @@ final class Balancer {
     this.nodes = nodes;
   }
 
-  /** The answer of a node that has one. */
+  /** Sends the request and returns the response of the first node that can handle it. */
   HttpResponse<String> send(String path, HttpRequest.Builder request) throws InterruptedException {
     long begun = System.nanoTime();
     String why = "";
@@ -66,20 +66,20 @@ final class Balancer {
     throw new IllegalStateException("no node answers " + path + ": " + why);
   }
 
-  /** The node is handed nothing for the time of this. */
+  /** Takes the node out of rotation while the action runs. */
   void without(URI node, Runnable meanwhile) throws InterruptedException {
     takenOut.add(node);
-    Thread.sleep(2_000); // it answers what it has
+    Thread.sleep(2_000); // lets it finish the requests in flight
     meanwhile.run();
     takenOut.remove(node);
   }
 
-  /** How often a request was handed to another node. */
+  /** Returns how often a request was retried on another node. */
   int again() {
     return again.get();
   }
 
-  /** The longest that anybody waited for an answer. */
+  /** Returns the longest wait for a response. */
   Duration longest() {
     return Duration.ofNanos(longest.get());
   }

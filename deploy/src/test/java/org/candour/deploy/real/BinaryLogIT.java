@@ -38,7 +38,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** {@code deploy/binary-log} runs it, with a server that is not shipped. */
+/** Run by {@code deploy/binary-log}, with a database server that is not bundled. */
 @EnabledIfSystemProperty(named = "candour.test.logging-server", matches = ".+")
 @DisplayName("A backup and the server's binary log")
 class BinaryLogIT {
@@ -49,7 +49,7 @@ class BinaryLogIT {
   private final Path binlog = Path.of(System.getProperty("candour.test.binlog", ""));
   private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID());
 
-  /** Nothing is missing and nothing comes twice, whatever was written at that very moment. */
+  /** Nothing is lost or duplicated, even if it was written during the backup. */
   @Test
   void come_to_the_last_second_together() throws Exception {
     try (LoggingServer from = LoggingServer.start(programs);
@@ -117,7 +117,7 @@ class BinaryLogIT {
         "none");
   }
 
-  /** The place that the backup names, and the logs from there on. */
+  /** Returns the log position recorded in the backup and the log files from there on. */
   private List<String> where(LoggingServer from) throws IOException {
     JsonNode log =
         new ObjectMapper().readTree(folder.resolve("backup/backup.json").toFile()).path("log");

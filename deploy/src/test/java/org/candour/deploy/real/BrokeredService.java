@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * The service with a Keycloak as its sign-in, and a browser. All three are started once for all
- * tests that ask for them, beside each other, since Keycloak takes the longest.
+ * The service with Keycloak as its OIDC provider, and a browser. All three start once for all tests
+ * that request them, in parallel because Keycloak takes longest.
  */
 final class BrokeredService implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
@@ -74,7 +74,7 @@ final class BrokeredService implements AutoCloseable {
     return database;
   }
 
-  /** Does something to the database as its owner. */
+  /** Executes a statement as the database owner. */
   int change(String sql) throws SQLException {
     try (Connection owner = database.asOwner();
         Statement statement = owner.createStatement()) {
@@ -82,7 +82,7 @@ final class BrokeredService implements AutoCloseable {
     }
   }
 
-  /** Makes everybody's sessions look as if nobody had asked for a page for so long. */
+  /** Makes every session look idle for this many minutes. */
   void age(String minutes) throws SQLException {
     change("update sign_in_session set seen_at = seen_at - interval " + minutes + " minute");
   }
@@ -95,7 +95,7 @@ final class BrokeredService implements AutoCloseable {
     signIn.close();
   }
 
-  /** Hands it to the tests that ask for it. */
+  /** Injects the service into the tests that request it. */
   static final class Given implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -52,12 +52,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Two nodes of the service, each with a database server of its own before the others of a cluster
- * of three. {@code deploy/cluster} runs it with as many deaths as it is told, and from an earlier
- * release on if there is one. It has the computer to itself: five servers need all of it.
+ * Tests two service nodes on a database cluster of three, each node preferring a different server.
+ * {@code deploy/cluster} runs it with a given number of node failures, upgrading from an earlier
+ * release if there is one. Run it alone: five servers need the whole machine.
  */
 @Tag("alone")
-@DisplayName("On several machines")
+@DisplayName("In a high-availability cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterIT {
   private static final int DEATHS = Integer.getInteger("candour.test.deaths", 3);
@@ -98,7 +98,7 @@ class ClusterIT {
     String now = System.getProperty(RELEASE);
     System.setProperty(RELEASE, System.getProperty(BEFORE, now));
     try {
-      // both at once, on a database that has no tables yet
+      // both start at once, on a database that has no tables yet
       CompletableFuture<Void> other = CompletableFuture.runAsync(nodes.get(1)::start);
       nodes.get(0).start();
       other.join();
@@ -113,7 +113,10 @@ class ClusterIT {
     return all;
   }
 
-  /** Both nodes need the same keys, so they are made before the first start, as the page says. */
+  /**
+   * Both nodes need the same keys, so they are generated before the first start, as the
+   * documentation says.
+   */
   private Map<String, String> keys() throws IOException, InterruptedException {
     String made =
         "umask 077; openssl genpkey -algorithm ed25519 -out heads.pem;"
@@ -156,11 +159,14 @@ class ClusterIT {
       asked++;
     }
     long since = Duration.between(begun, Instant.now()).toSeconds();
-    int most = 300 + 2 * (int) since + 3; // two more each second
+    int most = 300 + 2 * (int) since + 3; // the limit refills by two a second
     assertTrue(asked > 300 && asked <= most, asked + " in " + since + " seconds");
   }
 
-  /** It is told so by the answer to whatever it sends next: here, to a statement that is new. */
+  /**
+   * The transaction learns of the rollback from the response to whatever it sends next; here, a new
+   * statement.
+   */
   @Test
   void a_transaction_that_the_cluster_undid_goes_no_further() throws SQLException {
     PartnershipId p = new PartnershipId(RealService.PARTNERSHIP);
@@ -173,10 +179,10 @@ class ClusterIT {
                   tx -> {
                     tx.cases().nextReference(p, 2001);
                     other.untilDone(its -> its.cases().nextReference(p, 2001));
-                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // until it arrives
+                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // wait for replication
                     return tx.cases().byId(p, "none");
                   }));
-    } finally { // a number without its case is a fault of the record
+    } finally { // a number without its case would fail audit trail verification
       try (Connection owner = databases.asOwner();
           Statement statement = owner.createStatement()) {
         statement.execute("delete from reference_counter where for_year = 2001");
@@ -208,11 +214,11 @@ class ClusterIT {
     Map<String, Duration> gaps = new TreeMap<>();
     try {
       if (System.getProperty(BEFORE) != null) {
-        for (ServiceNode node : nodes) { // as the page says of an upgrade
+        for (ServiceNode node : nodes) { // as the documentation prescribes for an upgrade
           balancer.without(node.address(), node::startAgain);
         }
       }
-      nodes.get(0).startAgain(); // and one without a word to the proxy
+      nodes.get(0).startAgain(); // and one restart without telling the proxy
       for (int i = 0; i < DEATHS && all.stream().noneMatch(Future::isDone); i++) {
         Thread.sleep(2_000);
         acknowledged.gap();
@@ -251,13 +257,13 @@ class ClusterIT {
     return new ClusterUser(service, issuer, person, acknowledged, enough);
   }
 
-  /** Each server and each node of the service in turn; back before the next one goes. */
+  /** Kills each database server and service node in turn, restarting it before the next. */
   private String dies(int turn) throws Exception {
     int which = turn % (GaleraCluster.SIZE + nodes.size());
     if (which % 2 == 0) {
       GaleraServer server = databases.servers().get(which / 2);
       server.kill();
-      Thread.sleep(8_000); // the others go on without it
+      Thread.sleep(8_000); // the others continue without it
       server.startAgain();
       databases.awaitWhole();
       return "database";
@@ -269,7 +275,7 @@ class ClusterIT {
     return "service";
   }
 
-  /** As the sign-in leaves it in a browser. */
+  /** Creates a session, as signing in with a browser does. */
   private Secret session(String person) {
     try (OpenStore store = store(0)) {
       SessionLimits limits = new SessionLimits(LASTS, LASTS, Duration.ofMinutes(5), LASTS);
@@ -284,7 +290,7 @@ class ClusterIT {
     }
   }
 
-  /** How many entries each case has. */
+  /** Returns the number of entries of each case. */
   private Map<String, Integer> entries() throws SQLException {
     Map<String, Integer> entries = new HashMap<>();
     for (String one :
@@ -305,7 +311,7 @@ class ClusterIT {
     return notes;
   }
 
-  // --- a job that runs on one node at a time: it tells this program of each case ---
+  // --- a job that runs on one node at a time: webhook delivery for each case ---
 
   private void tellMe(Balancer balancer) throws Exception {
     int answered =
@@ -324,7 +330,7 @@ class ClusterIT {
     assertEquals(201, answered);
   }
 
-  /** What a node had taken that died is told later by another one, under the same id. */
+  /** A message claimed by a failed node is delivered later by another, under the same id. */
   private void tellsOnce(Set<String> references) throws InterruptedException {
     int mostLate = DEATHS;
     Instant last = Instant.now().plusSeconds(90);
@@ -338,7 +344,7 @@ class ClusterIT {
     assertTrue(told.told().size() <= references.size() + DEATHS, "told again without a reason");
   }
 
-  /** Under which ids each case was told. */
+  /** Returns the webhook message ids received for each case. */
   private Map<String, Set<String>> ids() {
     Map<String, Set<String>> ids = new HashMap<>();
     for (ToldServer.Told one : told.told()) {
@@ -348,7 +354,7 @@ class ClusterIT {
     return ids;
   }
 
-  /** What the command says against the record. */
+  /** Runs the verification command and returns its output. */
   private String verified() throws IOException, InterruptedException {
     ProcessBuilder command =
         new ProcessBuilder(

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.candour.casework.secret.Secret;
 
 /**
- * Somebody who works while nodes die: a program by the interface, or a person on pages. What is not
- * answered as it should be ends it.
+ * A simulated user who works through node failures, as an API client or on the pages. Any
+ * unexpected response ends the run.
  */
 final class ClusterUser {
   private static final String CASES = "/api/partnerships/" + RealService.PARTNERSHIP + "/cases";
@@ -22,7 +22,7 @@ final class ClusterUser {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ENTRIES = 8;
 
-  /** Nobody may refer more than one case a second for long. */
+  /** The rate limit allows a sustained rate of one referral per second. */
   private static final long PAUSE = 150;
 
   private final Balancer service;
@@ -44,7 +44,7 @@ final class ClusterUser {
     this.enough = enough;
   }
 
-  /** Refers cases, and records something in each. */
+  /** Returns an API client task that refers cases and records an entry in each. */
   Callable<Boolean> program() {
     return () -> {
       while (!enough.get()) {
@@ -61,7 +61,7 @@ final class ClusterUser {
     };
   }
 
-  /** A new case. */
+  /** Refers a new case. */
   String refer() throws GeneralSecurityException, InterruptedException, IOException {
     String referral =
         "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'abuse':"
@@ -71,7 +71,7 @@ final class ClusterUser {
     return reference;
   }
 
-  /** By a key, so that it is recorded once however often it is sent. */
+  /** Posts with an idempotency key, so that retries are recorded only once. */
   private String post(String path, String json, int expected)
       throws GeneralSecurityException, InterruptedException {
     return must(
@@ -89,7 +89,7 @@ final class ClusterUser {
     return HttpRequest.newBuilder().header("Authorization", "Bearer " + issuer.token(person));
   }
 
-  /** Reads the work list and cases, and keeps a note on each. */
+  /** Returns a task that reads the work list and cases, and adds a note to each. */
   Callable<Boolean> reader(Secret session) {
     String form = "0123456789abcdef".repeat(3);
     String cookies = "__Host-candour=" + session.words() + "; __Host-candour-form=" + form;

@@ -11,7 +11,7 @@ import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A token that is not signed yet: its head and what it says, each to be changed at will. */
+/** A builder for a JWT whose header and claims can be changed freely before signing. */
 record Draft(ObjectNode head, ObjectNode claims) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -27,14 +27,14 @@ record Draft(ObjectNode head, ObjectNode claims) {
     return new Draft(JSON.createObjectNode().put("typ", "JWT"), claims);
   }
 
-  /** With something else said, or with nothing said where the value is null. */
+  /** Sets a claim, or omits it if the value is null. */
   Draft saying(String name, Object value) {
     Draft other = new Draft(head, claims.deepCopy());
     put(other.claims, name, value);
     return other;
   }
 
-  /** With something else in its head. */
+  /** Sets a header parameter. */
   Draft headed(String name, Object value) {
     Draft other = new Draft(head.deepCopy(), claims);
     put(other.head, name, value);
@@ -49,16 +49,18 @@ record Draft(ObjectNode head, ObjectNode claims) {
     }
   }
 
-  /** Instead of a value: what has this name is left out. */
+  /** A marker value that omits the named claim or parameter. */
   static final String NOTHING = "(nothing)";
 
-  /** Signed, with the key's name and way in its head unless the head says otherwise. */
+  /**
+   * Signs the token, putting the key's id and algorithm in the header unless they are already set.
+   */
   String signedBy(SigningKey key) throws GeneralSecurityException {
     String text = text(key.algorithm(), key.id());
     return text + "." + BASE64.encodeToString(key.sign(text));
   }
 
-  /** With a keyed hash in the place of a signature. */
+  /** Signs the token with an HMAC instead of a private key. */
   String hashedWith(byte[] secret, String key) throws GeneralSecurityException {
     String text = text("HS256", key);
     Mac mac = Mac.getInstance("HmacSHA256");
@@ -68,7 +70,7 @@ record Draft(ObjectNode head, ObjectNode claims) {
         + BASE64.encodeToString(mac.doFinal(text.getBytes(StandardCharsets.US_ASCII)));
   }
 
-  /** With no signature at all. */
+  /** Returns the token without a signature. */
   String unsigned(String algorithm, String key) {
     return text(algorithm, key) + ".";
   }
@@ -83,7 +85,7 @@ record Draft(ObjectNode head, ObjectNode claims) {
     return part(whole) + "." + part(claims);
   }
 
-  /** One part of a token. */
+  /** Encodes one segment of a token. */
   static String part(ObjectNode json) {
     return BASE64.encodeToString(json.toString().getBytes(StandardCharsets.UTF_8));
   }

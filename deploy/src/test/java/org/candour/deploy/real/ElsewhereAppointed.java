@@ -19,15 +19,15 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * What another node of the service writes about the people of a partnership, for somebody who runs
- * it. Rows alone would not do: the service reads them again only when the journal has an entry.
+ * Changes appointments as another service node would, on behalf of a business unit member. Changing
+ * rows alone is not enough, because the service reloads them only when the journal has a new entry.
  */
 record ElsewhereAppointed(ForeignDatabase database, Who by) {
   ElsewhereAppointed(ForeignDatabase database, String partnership, String by) {
     this(database, new Who(new PartnershipId(partnership), new PersonId(by)));
   }
 
-  /** Somebody new, who is to hold what they hold who appoint them. */
+  /** Appoints a new person to the same role as the appointing user. */
   void appoint(String person, String name) {
     PersonId added = new PersonId(person);
     does(casework -> new Command.NamePerson(added, name));
@@ -39,7 +39,7 @@ record ElsewhereAppointed(ForeignDatabase database, Who by) {
         });
   }
 
-  /** They hold it no longer from now on. */
+  /** Ends the person's appointment immediately. */
   void end(String person) {
     does(
         casework ->

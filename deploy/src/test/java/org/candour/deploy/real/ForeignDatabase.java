@@ -21,10 +21,10 @@ import org.candour.persistence.OpenStore;
 import org.candour.persistence.Stores;
 
 /**
- * A database server that the service did not start: the one that {@code candour.test.url} names, as
- * for the tests of the store, or else MariaDB from the shipped programs, with none of the service's
- * accounts left on it. An administrator makes the database and the two users by the statements that
- * docs/install.md gives.
+ * A database server that the service did not start. It is the one named by {@code
+ * candour.test.url}, as in the store tests, or else the bundled MariaDB with none of the service's
+ * accounts. An administrator creates the database and the two users with the statements in
+ * docs/install.md.
  */
 final class ForeignDatabase implements AutoCloseable {
   private static final Path PAGE = Path.of("docs/install.md");
@@ -36,7 +36,7 @@ final class ForeignDatabase implements AutoCloseable {
   static final String RUNTIME = "candour_app";
   static final String RUNTIME_PASSWORD = "c@ndour & sons=1";
 
-  /** A server that was just made may have a user without a name, who comes before all others. */
+  /** A new server may have an anonymous user, which takes precedence over all others. */
   static final String NOBODY = "drop user if exists ''@localhost;";
 
   private final String url;
@@ -51,14 +51,14 @@ final class ForeignDatabase implements AutoCloseable {
 
   static {
     try {
-      // the launcher's code may have made known another copy, which is of no use to this one
+      // the launcher may have registered another copy, which this class cannot use
       Class.forName("com.mysql.cj.jdbc.Driver");
     } catch (ClassNotFoundException e) {
       throw new ExceptionInInitializerError(e);
     }
   }
 
-  /** Whoever may do everything there. */
+  /** Executes SQL with full privileges. */
   @FunctionalInterface
   private interface Administrator {
     void does(String sql) throws IOException, InterruptedException, SQLException;
@@ -105,7 +105,7 @@ final class ForeignDatabase implements AutoCloseable {
     return new ForeignDatabase(server + "candour", root, () -> {});
   }
 
-  /** The statements of that page, with other passwords. */
+  /** Returns the statements from docs/install.md, with different passwords. */
   static String statements() throws IOException {
     String page = Files.readString(PAGE);
     int begin = page.indexOf("```sql\n") + "```sql\n".length();
@@ -114,7 +114,10 @@ final class ForeignDatabase implements AutoCloseable {
         .replace("app-password", RUNTIME_PASSWORD);
   }
 
-  /** As docs/embedded-database.md says that an administrator comes in. */
+  /**
+   * Executes SQL through the local socket, as docs/embedded-database.md describes for
+   * administrators.
+   */
   private static void bySocket(Path home, String sql) throws IOException, InterruptedException {
     Path said = home.resolve("administrator.txt");
     Process client =
@@ -135,17 +138,17 @@ final class ForeignDatabase implements AutoCloseable {
     }
   }
 
-  /** Whether anything can be written, as on a server whose place another one has taken. */
+  /** Switches between writable and read-only, as on a server after failover. */
   void writable(boolean now) throws IOException, InterruptedException, SQLException {
     administrator.does("set global read_only = " + (now ? 0 : 1));
   }
 
-  /** What the service has to be told of it. */
+  /** Returns the service's settings for this database. */
   Map<String, String> settings() {
     return settings(url);
   }
 
-  /** What the service has to be told of a database at this address. */
+  /** Returns the service's settings for a database at this JDBC URL. */
   static Map<String, String> settings(String url) {
     return Map.of(
         "CANDOUR_DB_URL", url,
@@ -163,12 +166,12 @@ final class ForeignDatabase implements AutoCloseable {
     return DriverManager.getConnection(url, RUNTIME, RUNTIME_PASSWORD);
   }
 
-  /** The store on it, as the service opens it. */
+  /** Opens the store as the service does. */
   OpenStore open() {
     return Stores.open(url, RUNTIME, RUNTIME_PASSWORD, 1);
   }
 
-  /** The first column of what the owner is answered. */
+  /** Runs a query as the owner and returns its first column. */
   List<String> ask(String question) throws SQLException {
     try (Connection owner = asOwner()) {
       return firstColumn(owner, question);
@@ -187,8 +190,8 @@ final class ForeignDatabase implements AutoCloseable {
   }
 
   /**
-   * A sum over the rows of every table but those of the job that signs, which runs at a start, and
-   * of who asked how often.
+   * Returns a checksum of every table except those of the rate limits and of the signing job, which
+   * runs at startup.
    */
   Map<String, String> contents() throws SQLException {
     Map<String, String> all = new TreeMap<>();

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Three database servers that each hold all data: the MariaDB that is shipped, with the library of
- * Debian's package {@code galera-4}. That is fetched and unpacked, not installed.
+ * A cluster of three fully replicated database servers: the bundled MariaDB with the library from
+ * Debian's {@code galera-4} package, which is downloaded and unpacked but not installed.
  */
 final class GaleraCluster implements AutoCloseable {
   static final int SIZE = 3;
@@ -28,7 +28,7 @@ final class GaleraCluster implements AutoCloseable {
   private static final Path LIBRARY = UNPACKED.resolve("usr/lib/galera/libgalera_smm.so");
   private static final String SCRIPT = "wsrep_sst_copy";
 
-  /** By the lists of packages that this computer has, or else by fresh ones of its own. */
+  /** Downloads the package using this machine's package lists, or else fresh private ones. */
   private static final String FETCH =
       """
       apt="apt-get -qq -o APT::Sandbox::User="
@@ -104,7 +104,7 @@ final class GaleraCluster implements AutoCloseable {
     return LIBRARY;
   }
 
-  /** Where the script is by which a server that joins gets the data. */
+  /** Returns the directory of the state transfer script, which gives a joining server its data. */
   Path scripts() {
     return folder;
   }
@@ -117,7 +117,7 @@ final class GaleraCluster implements AutoCloseable {
     return servers;
   }
 
-  /** Its address for a node of the service, which works on this server as long as it is there. */
+  /** Returns the JDBC URL for a service node that prefers this server while it is available. */
   String url(int first) {
     return Stream.iterate(first, i -> i + 1)
         .limit(SIZE)
@@ -125,7 +125,7 @@ final class GaleraCluster implements AutoCloseable {
         .collect(Collectors.joining(",", "jdbc:mysql://", "/candour"));
   }
 
-  /** What a node of the service has to be told of it. */
+  /** Returns a service node's settings for this cluster. */
   Map<String, String> settings(int first) {
     return ForeignDatabase.settings(url(first));
   }
@@ -135,7 +135,7 @@ final class GaleraCluster implements AutoCloseable {
         url(0), ForeignDatabase.OWNER, ForeignDatabase.OWNER_PASSWORD);
   }
 
-  /** Until each of them takes part again. */
+  /** Waits until every server has rejoined. */
   void awaitWhole() throws IOException, InterruptedException {
     awaitWhole(SIZE);
   }

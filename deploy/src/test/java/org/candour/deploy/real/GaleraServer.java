@@ -37,12 +37,12 @@ final class GaleraServer {
     return port;
   }
 
-  /** Where the others find it. */
+  /** Returns its address for cluster communication. */
   String group() {
     return "127.0.0.1:" + group;
   }
 
-  /** The first one makes the data, and the cluster. */
+  /** Initialises the data and bootstraps the cluster, as its first server. */
   void found() throws IOException, InterruptedException {
     List<String> install =
         new ArrayList<>(
@@ -61,12 +61,12 @@ final class GaleraServer {
     begin();
   }
 
-  /** As when the machine loses its power. */
+  /** Kills the server, simulating a power loss. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
-  /** As the service of Debian's package does: from the place it had come to, if that is known. */
+  /** Restarts from the last known position, if any, as Debian's service does. */
   void startAgain() throws IOException, InterruptedException {
     Matcher position = POSITION.matcher(run(options("--wsrep-recover")));
     if (position.find()) {
@@ -114,7 +114,8 @@ final class GaleraServer {
                 "--datadir=" + folder.resolve("data"),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
-                "--socket=s", // below the data: a whole path may be too long
+                "--socket=s", // relative to the data directory, because an absolute path may be too
+                              // long
                 "--skip-ssl",
                 "--innodb-buffer-pool-size=64M",
                 "--innodb-log-file-size=32M",
@@ -152,7 +153,7 @@ final class GaleraServer {
         "");
   }
 
-  /** Whether it takes part, and sees so many. */
+  /** Checks that it is a member of a cluster of this size. */
   boolean isOneOf(int size) throws IOException {
     if (!process.isAlive()) {
       throw new IOException(Files.readString(log()));

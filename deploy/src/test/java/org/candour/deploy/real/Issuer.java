@@ -18,15 +18,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A sign-in that is none of the service's own: it publishes its keys as a set (JWKS) at an address,
- * to be kept for a second. Its tokens hold what a common one puts in: no {@code upn}, and groups
- * that mean nothing here.
+ * A fake external token issuer. It publishes its keys at a JWKS URL, cacheable for one second. Its
+ * tokens have typical claims: no {@code upn}, and groups that mean nothing to the service.
  */
 final class Issuer implements AutoCloseable {
   /** The OIDC client id of the service's pages. */
   static final String PAGES_CLIENT = "candour-pages";
 
-  /** How long the set of keys may be kept before it is asked for again. */
+  /** How long the key set may be cached. */
   static final int KEPT_SECONDS = 1;
 
   private static final String KEY_ID = "key-of-november";
@@ -114,7 +113,7 @@ final class Issuer implements AutoCloseable {
     return state + "&code=" + code;
   }
 
-  /** The set of keys as it is published. */
+  /** Returns the published key set. */
   String keys() {
     return "{\"keys\":["
         + String.join(",", published.values().stream().map(SigningKey::published).toList())
@@ -129,17 +128,17 @@ final class Issuer implements AutoCloseable {
     published.remove(old.id());
   }
 
-  /** Whether its keys cannot be read for now. */
+  /** Sets whether the JWKS endpoint is unavailable. */
   void silent(boolean now) {
     silent.set(now);
   }
 
-  /** The key it signs with. */
+  /** Returns the current signing key. */
   SigningKey key() {
     return key;
   }
 
-  /** What the service has to be told of it. */
+  /** Returns the service's settings for this issuer. */
   Map<String, String> settings() {
     return Map.of(
         "MP_JWT_VERIFY_ISSUER", name(), "MP_JWT_VERIFY_PUBLICKEY_LOCATION", name() + "/keys");
@@ -149,17 +148,17 @@ final class Issuer implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** A token for this service. */
+  /** Returns a valid token for the service. */
   String token(String person) throws GeneralSecurityException {
     return draft(person).signedBy(key);
   }
 
-  /** A token signed with this key, whatever it says. */
+  /** Returns a token signed with this issuer's key, with any issuer and audience. */
   String token(String person, String issuer, String audience) throws GeneralSecurityException {
     return draft(person).saying("iss", issuer).saying("aud", audience).signedBy(key);
   }
 
-  /** A token for this service that is not signed yet. */
+  /** Returns an unsigned token for the service. */
   Draft draft(String person) {
     return Draft.of(person, name());
   }

@@ -6,8 +6,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for what is killed and started again. They lie below those that the system hands out, since
- * any connection could take one of these meanwhile.
+ * Allocates ports for processes that are killed and restarted. They are below the ephemeral range,
+ * where any connection could take the port in the meantime.
  */
 final class KeptPort {
   private static final AtomicInteger NEXT =
@@ -21,7 +21,7 @@ final class KeptPort {
           new ServerSocket(NEXT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
         return free.getLocalPort();
       } catch (IOException taken) {
-        // the next one, then
+        // in use; try the next
       }
     }
   }

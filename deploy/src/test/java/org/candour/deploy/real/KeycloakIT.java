@@ -80,7 +80,7 @@ class KeycloakIT {
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
   }
 
-  /** From our sign-in page, by Keycloak's own. */
+  /** Signs in from our sign-in page through Keycloak's. */
   private static void signIn(Page page, String name) {
     if (!page.url().contains("/sign-in")) {
       page.navigate("/sign-in");
@@ -235,7 +235,7 @@ class KeycloakIT {
       assertEquals(400, page.navigate(back).status());
     }
 
-    /** Where Keycloak sends the person back to, without going there, as no browser would. */
+    /** Returns the URL that Keycloak redirects the user to, without following it. */
     private String answeredBack(Page page, String name) throws Exception {
       String form = page.locator("#kc-form-login").getAttribute("action");
       String cookies =
@@ -275,7 +275,8 @@ class KeycloakIT {
         signIn(after, "bob");
         after.waitForURL("**/work");
       } finally {
-        // programs' tokens are checked by the server, which keeps keys for five minutes
+        // API clients' tokens are validated by the application server, which caches keys for five
+        // minutes
         String newer =
             service.signIn().admin("GET", "/components?name=newer", "").get(0).path("id").asText();
         service.signIn().admin("DELETE", "/components/" + newer, "");
@@ -473,7 +474,7 @@ class KeycloakIT {
       page.getByText("This form can no longer be sent").first().waitFor();
     }
 
-    /** Leaves Keycloak too, as when somebody else sits down at this computer. */
+    /** Signs out of Keycloak too, as when another person takes over the computer. */
     private void leave(Page page) {
       for (String name : List.of("KEYCLOAK_IDENTITY", "KEYCLOAK_SESSION", "AUTH_SESSION_ID")) {
         page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName(name));

@@ -13,12 +13,12 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.candour.deploy.launch.RunningService;
 
-/** A MySQL or MariaDB server that writes a binary log, on data of its own. */
+/** A MySQL or MariaDB server with binary logging and its own data directory. */
 record LoggingServer(Path programs, Path data, int port, Process process) implements AutoCloseable {
   static final String OWNER = "candour_owner";
   static final String PASSWORD = "owner";
 
-  /** Starts one with the programs in this folder. */
+  /** Starts a server from the binaries in this directory. */
   static LoggingServer start(Path programs) throws IOException, InterruptedException {
     Path data =
         Files.createDirectories(Path.of("target/it", "logging-" + UUID.randomUUID()))
@@ -100,7 +100,7 @@ record LoggingServer(Path programs, Path data, int port, Process process) implem
         + "/candour?allowPublicKeyRetrieval=true&sslMode=DISABLED";
   }
 
-  /** As its administrator, by the client that came with it. */
+  /** Executes SQL as the administrator, using the server's own client. */
   void run(String sql) throws IOException, InterruptedException {
     done(client(), data, sql);
   }
@@ -114,7 +114,7 @@ record LoggingServer(Path programs, Path data, int port, Process process) implem
         "--user=root");
   }
 
-  /** Takes in what another server logged from a place on, as docs/backup.md says. */
+  /** Replays another server's binary log from a position, as docs/backup.md describes. */
   void goOn(Path binlog, LoggingServer from, List<String> where) throws Exception {
     List<String> command = command(binlog, "--no-defaults", "--database=candour");
     if (binlog.endsWith("mysqlbinlog")) {

@@ -13,21 +13,21 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * The service as a partnership would run it: on a database server that is there already, with a
- * sign-in of its own, one partnership and one first operator, all said in the environment. It is
- * started once for all tests that ask for it.
+ * The service in a production-like setup: an existing database server, an external token issuer,
+ * one partnership and one initial operator, all configured through the environment. It starts once
+ * for all tests that request it.
  */
 final class RealService implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
   static final String OPERATOR = "8f14e45f-ceea-4f6a-9c1d-2b7a5d3c9e10";
   static final String OPERATOR_NAME = "Ann Carter";
 
-  /** Another partnership, and who runs it. */
+  /** A second partnership and its business unit member. */
   static final String NEIGHBOUR = "dudley";
 
   static final String NEIGHBOURS_OPERATOR = "3c59dc04-8d8a-4a0e-9b1f-5a0c6d2e7f31";
 
-  /** Somebody whose appointment a test ends. */
+  /** A user whose appointment a test ends. */
   static final String LEAVER = "b6d767d2-f8ed-4d21-a44b-0e5886680cb9";
 
   private final ForeignDatabase database;
@@ -50,7 +50,7 @@ final class RealService implements AutoCloseable {
     }
   }
 
-  /** Everything it is told. */
+  /** Returns all its settings. */
   Map<String, String> settings() {
     Map<String, String> all = new HashMap<>(database.settings());
     all.putAll(issuer.settings());
@@ -88,7 +88,7 @@ final class RealService implements AutoCloseable {
     return issuer.token(OPERATOR);
   }
 
-  /** Stops it and starts it again with the same settings. */
+  /** Restarts the service with the same settings. */
   void startAgain() {
     running.close();
     running = RunningService.start(home, port, settings());
@@ -101,7 +101,7 @@ final class RealService implements AutoCloseable {
     database.close();
   }
 
-  /** Hands it to the tests that ask for it. */
+  /** Injects the service into the tests that request it. */
   static final class Given implements ParameterResolver {
     private static final OfTheProcess<RealService> SHARED = new OfTheProcess<>(RealService::start);
 

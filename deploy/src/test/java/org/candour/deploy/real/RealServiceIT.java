@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("On a database server and a sign-in that are not the service's own")
+@DisplayName("With an external database server and token issuer")
 @ExtendWith(RealService.Given.class)
 class RealServiceIT {
   private static final String OURS = "/partnerships/" + RealService.PARTNERSHIP;
@@ -56,7 +56,7 @@ class RealServiceIT {
     return new Client(service.api(), Optional.of(token), new Schemas(description));
   }
 
-  // --- who comes in ---
+  // --- authentication ---
 
   @Test
   void the_first_operator_sees_the_partnership_that_was_opened() {
@@ -116,12 +116,12 @@ class RealServiceIT {
     }
     assertEquals(429, last);
     assertEquals(403, signsIn("203.0.113.8"));
-    // on a slow machine one more has become free meanwhile
+    // on a slow machine the limit may have refilled by one
     int behind = signsIn("203.0.113.8, 203.0.113.7");
     assertEquals(429, behind == 429 ? behind : signsIn("203.0.113.8, 203.0.113.7"));
   }
 
-  /** Without the form's token, so that it is refused in any case. */
+  /** Posts without the CSRF token, so that the sign-in is always refused. */
   private int signsIn(String forwarded) throws Exception {
     return HTTP.send(
             HttpRequest.newBuilder(service.api().resolve("/sign-in"))
@@ -133,7 +133,7 @@ class RealServiceIT {
         .statusCode();
   }
 
-  /** Who asks for a partnership that does not open is written down. */
+  /** Requesting an inaccessible partnership causes a write, because the attempt is logged. */
   @Test
   void while_the_database_takes_nothing_the_service_is_not_ready_and_says_when_to_ask_again()
       throws Exception {
@@ -153,7 +153,7 @@ class RealServiceIT {
     assertEquals(200, asked("/health/ready").statusCode());
   }
 
-  /** Not even who they are can be looked up. */
+  /** Even the user's session cannot be looked up. */
   @Test
   void while_the_database_hangs_a_form_waits_on_the_page_and_nobody_is_signed_out()
       throws Exception {
@@ -201,7 +201,7 @@ class RealServiceIT {
             service.database().ask("select person from person where person not like 'invited%'")));
   }
 
-  // --- starting ---
+  // --- startup ---
 
   @Test
   void starting_again_changes_nothing_and_is_never_answered_as_a_fault()
@@ -225,7 +225,7 @@ class RealServiceIT {
       try {
         answers.add(http.send(page, HttpResponse.BodyHandlers.discarding()).statusCode());
       } catch (IOException nobodyListens) {
-        // a proxy asks another node
+        // a proxy would try another node
       }
       Thread.sleep(100);
     }
@@ -253,7 +253,7 @@ class RealServiceIT {
     assertEquals(before, service.database().contents());
   }
 
-  // --- what the runtime user may do ---
+  // --- the runtime user's grants ---
 
   @ParameterizedTest
   @ValueSource(

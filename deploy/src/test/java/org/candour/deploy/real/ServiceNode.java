@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.candour.deploy.launch.RunningService;
 
-/** One of several nodes of the service, each with a home of its own. */
+/** One of several service nodes, each with its own data directory. */
 final class ServiceNode implements AutoCloseable {
   private final Path home;
   private final Map<String, String> settings;
@@ -18,26 +18,30 @@ final class ServiceNode implements AutoCloseable {
   ServiceNode(Path home, Map<String, String> settings) {
     this.home = home;
     this.settings = new HashMap<>(settings);
-    this.settings.put("_JAVA_OPTIONS", "-Xmx400m"); // two of them beside three databases
+    this.settings.put(
+        "_JAVA_OPTIONS", "-Xmx400m"); // two nodes share the machine with three databases
   }
 
   void start() {
     running = RunningService.start(home, port, settings);
   }
 
-  /** It is asked to stop, and started from the folder that is in place by now. */
+  /** Stops the node gracefully and starts it from the currently installed distribution. */
   void startAgain() {
     close();
     start();
   }
 
-  /** As when the machine loses its power. */
+  /** Kills the node, simulating a power loss. */
   void kill() {
     running.process().destroyForcibly();
     running.process().onExit().join();
   }
 
-  /** The server says so of an application that it starts by itself. */
+  /**
+   * Checks the log for the message that the server writes when it deploys the application by
+   * itself.
+   */
   boolean startedTwice() throws IOException {
     return Files.readString(home.resolve("server/server.0.log"))
         .contains("Loading application candour done");

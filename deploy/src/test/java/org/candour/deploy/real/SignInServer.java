@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.candour.deploy.launch.RunningService;
 
 /**
- * A real Keycloak, started by the script and with the realm that are shipped, with three invented
- * people. It forgets everything when it stops.
+ * A real Keycloak with three fictional users, started with the bundled script and realm. It keeps
+ * no data after it stops.
  */
 final class SignInServer implements AutoCloseable {
   static final String PAGES_SECRET = "a secret for the pages of this test";
@@ -60,7 +60,7 @@ final class SignInServer implements AutoCloseable {
     }
   }
 
-  /** Begins to start; {@link #await} says when it is there. */
+  /** Starts Keycloak asynchronously; {@link #await} waits until it is ready. */
   static SignInServer begin(URI service) {
     return new SignInServer(service);
   }
@@ -84,12 +84,12 @@ final class SignInServer implements AutoCloseable {
     return endpoint("certs");
   }
 
-  /** One of the addresses of the realm. */
+  /** Returns the URL of one of the realm's endpoints. */
   String endpoint(String name) {
     return issuer() + "/protocol/openid-connect/" + name;
   }
 
-  /** An access token for a program that shows its own secret. */
+  /** Returns an access token for an API client, using its client credentials. */
   String token(String client, String secret) {
     return form(
             endpoint("token"),
@@ -99,7 +99,7 @@ final class SignInServer implements AutoCloseable {
         .asText();
   }
 
-  /** Asks Keycloak's own interface as its administrator. */
+  /** Calls Keycloak's admin REST API. */
   JsonNode admin(String method, String path, String body) {
     JsonNode token =
         form(
@@ -177,7 +177,7 @@ final class SignInServer implements AutoCloseable {
     }
   }
 
-  /** The script hands the signal on to the server that it started. */
+  /** The script forwards the signal to the server that it started. */
   @Override
   public void close() {
     process.destroy();

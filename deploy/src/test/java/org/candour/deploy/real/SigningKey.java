@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A pair of keys that signs tokens.
+ * A key pair that signs test tokens.
  *
- * @param id as it is published
- * @param algorithm as the head of a token names it
- * @param how as Java names it
+ * @param id the published key id
+ * @param algorithm the algorithm's name in a JWT header
+ * @param how the algorithm's name in Java
  */
 record SigningKey(String id, String algorithm, String how, KeyPair pair) {
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -36,7 +36,7 @@ record SigningKey(String id, String algorithm, String how, KeyPair pair) {
     return new SigningKey(id, "ES256", "SHA256withECDSAinP1363Format", generator.generateKeyPair());
   }
 
-  /** The same pair under another name, or signing in another way. */
+  /** Returns the same key pair with another id or algorithm. */
   SigningKey as(String otherId, String otherAlgorithm, String otherHow) {
     return new SigningKey(otherId, otherAlgorithm, otherHow, pair);
   }
@@ -48,7 +48,7 @@ record SigningKey(String id, String algorithm, String how, KeyPair pair) {
     return signature.sign();
   }
 
-  /** The public key as a set of keys holds it (JWK). */
+  /** Returns the public key as a JWK. */
   String published() {
     String numbers =
         pair.getPublic() instanceof RSAPublicKey rsa
@@ -77,7 +77,7 @@ record SigningKey(String id, String algorithm, String how, KeyPair pair) {
     return BASE64.encodeToString(plain(number));
   }
 
-  /** Without the zero byte that only keeps the sign. */
+  /** Returns the number's bytes without the leading zero sign byte. */
   private static byte[] plain(BigInteger number) {
     byte[] bytes = number.toByteArray();
     return Arrays.copyOfRange(bytes, bytes[0] == 0 ? 1 : 0, bytes.length);

@@ -34,14 +34,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What somebody may send who has everything but the sign-in's private key: its public keys, tokens
- * of others, and a server of their own that a token points to.
+ * Tests the tokens that an attacker could send without the issuer's private key, using its public
+ * keys, other users' tokens or a key server of their own that a token points to.
  */
 @DisplayName("A token")
 @ExtendWith(RealService.Given.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokenAttacksIT {
-  /** Levels: two signs each, in a head of a request of 8 KB. */
+  /** The nesting depth, at two characters per level, that fits in an 8 KB request header. */
   private static final int DEEP = 1_800;
 
   private static final HttpClient HTTP =
@@ -135,7 +135,7 @@ class TokenAttacksIT {
     return all;
   }
 
-  /** Both are read before it is known who signed them. */
+  /** Both the header and the claims are parsed before the signature is verified. */
   private String nested(boolean head) {
     String deep = "\"deep\":" + "[".repeat(DEEP) + "]".repeat(DEEP);
     String heads =
@@ -270,7 +270,7 @@ class TokenAttacksIT {
   }
 
   @Nested
-  @DisplayName("that holds")
+  @DisplayName("that is valid")
   class Holding {
     @Test
     void of_another_partnership_finds_nothing_here() throws Exception {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The commands as somebody types them, beside a service that people go on working with. */
+/** Runs the commands as an operator would, while the service is in use. */
 @Tag("long")
 @DisplayName("The commands that back up and restore")
 class BackupCommandIT {
@@ -148,7 +148,7 @@ class BackupCommandIT {
       request.headers(headers);
     }
     HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    if (answer.statusCode() == 429) { // how many somebody may refer in a minute is bounded
+    if (answer.statusCode() == 429) { // referrals are rate-limited per user
       Thread.sleep(1_000);
       return post(address, token, path, json, headers);
     }
@@ -164,7 +164,7 @@ class BackupCommandIT {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /** What was done last stands in a signed head outside the database. */
+  /** Waits until the latest entry is covered by a signed tree head outside the database. */
   private void awaitSigned() throws Exception {
     Path heads = home.resolve("heads/mk-together.heads");
     long size = Files.size(heads);
@@ -187,7 +187,9 @@ class BackupCommandIT {
       throws Exception {
     List<String> command = new ArrayList<>(by);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:-UsePerfData"); // or it is the first file that is too large
+    command.add(
+        "-XX:-UsePerfData"); // otherwise the JVM's perf data file is the first to exceed the size
+                             // limit
     command.add("-Dcandour.home=" + home);
     command.add("-jar");
     command.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** On the database that the service ships with: each column of each table is looked through. */
-@DisplayName("What is erased is gone, and the record still holds")
+/** Runs on the embedded database and searches every column of every table. */
+@DisplayName("Erased data is gone, and the audit trail still verifies")
 class ErasureIT {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final Who TEAM = new Who(MK, new PersonId("grace-adeyemi"));
@@ -60,7 +60,7 @@ class ErasureIT {
     ground.close();
   }
 
-  /** Every answer of the case that holds the name, where it stands. */
+  /** Returns the location of every answer in the case that contains the name. */
   private static List<Command.Erase.Answer> named(CaseView view, String name) {
     List<Command.Erase.Answer> answers = new ArrayList<>();
     view.history()
@@ -159,7 +159,7 @@ class ErasureIT {
     return ground.count("select count(*) from reply where body = '" + reference + "'");
   }
 
-  /** The people there are, and the last place of their journal. */
+  /** Returns the partnership's people and the last sequence number of their journal. */
   private static PeopleView people() {
     return casework.people().view(TEAM, Optional.empty()).orElseThrow();
   }
@@ -209,7 +209,7 @@ class ErasureIT {
     assertEquals("Ann Third", named(person, "Ann Third").names().get(person.value()));
   }
 
-  /** Somebody of the partnership who does not run it. */
+  /** Returns a user of the partnership who is not in the business unit. */
   private static Who other() {
     return ground
         .everybody()

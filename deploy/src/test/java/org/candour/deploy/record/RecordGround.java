@@ -43,7 +43,10 @@ import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 import org.candour.time.On;
 
-/** The service without its server, on the database it ships with, with the invented cases. */
+/**
+ * Test fixture: the service without its application server, on the embedded database, with the demo
+ * cases.
+ */
 record RecordGround(
     OpenStore store, Casework casework, SignedHeads heads, Exports exports, HeadsFolder folder)
     implements AutoCloseable {
@@ -89,7 +92,7 @@ record RecordGround(
     throw new AssertionError("no " + name);
   }
 
-  /** Everybody who holds anything. */
+  /** Returns every user who has a role. */
   Stream<Who> everybody() {
     return heads.partnerships().stream()
         .flatMap(
@@ -107,7 +110,7 @@ record RecordGround(
         setting("heads.folder"));
   }
 
-  /** A case in which this name stands twice. */
+  /** Refers a case in which this name appears twice. */
   CaseView refer(Who who, String name) {
     return done(
         casework
@@ -159,7 +162,9 @@ record RecordGround(
         setting("jdbc.url"), setting("jdbc.user"), setting("jdbc.password"));
   }
 
-  /** Every column of every table that the service can read, in whose bytes the name stands. */
+  /**
+   * Returns every column, in every table that the service can read, whose bytes contain the name.
+   */
   List<String> whereverItStands(String name) throws SQLException {
     List<String> columns = new ArrayList<>();
     try (Connection connection = connect();

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** On the database that the service ships with, with what the service itself writes. */
-@DisplayName("The record that the service writes")
+/** Runs on the embedded database, with data that the service itself wrote. */
+@DisplayName("The audit trail that the service writes")
 class RecordIT {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final Who TEAM = new Who(MK, new PersonId("grace-adeyemi"));
@@ -62,7 +62,7 @@ class RecordIT {
     ground.close();
   }
 
-  /** The business units. */
+  /** Returns the business unit users. */
   private static List<Who> people() {
     return ground
         .everybody()
@@ -79,7 +79,7 @@ class RecordIT {
   @Test
   void holds_in_a_seeded_partnership_of_several_slices_while_it_grows() throws SQLException {
     PartnershipId seeded = new PartnershipId("seeded-" + System.nanoTime() % 1_000_000_000);
-    // nothing of it was erased, since what is gone cannot be copied
+    // a case with no erasures, because erased values cannot be copied
     String model =
         casework.lists().cases(TEAM, "", 1).rows().stream()
             .map(row -> casework.cases().view(TEAM, row.reference()).orElseThrow())

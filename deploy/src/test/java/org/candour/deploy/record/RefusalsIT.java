@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("long")
-@DisplayName("What was refused, as another program reads it")
+@DisplayName("The refusal log, as an API client reads it")
 @ExtendWith(ArquillianExtension.class)
 class RefusalsIT {
   private static final String MK = "/partnerships/mk-together";

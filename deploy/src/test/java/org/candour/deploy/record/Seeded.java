@@ -14,8 +14,8 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A partnership with as many entries as asked for: the entries and personal values that the service
- * wrote for one case, over and over, in chains of their own that hold.
+ * Seeds a partnership with any number of entries by repeating the entries and personal values of
+ * one real case, in valid hash chains of their own.
  */
 public final class Seeded {
   private static final String ENTRY =
@@ -44,8 +44,8 @@ public final class Seeded {
   }
 
   /**
-   * Opens a partnership with the framework and calendar of the model, and writes so many cases of
-   * so many entries each, as the case of the model has them.
+   * Opens a partnership with the model's framework and calendar, and writes the given number of
+   * cases and entries per case, copied from the model case.
    */
   public static void fill(
       Store store,
@@ -91,12 +91,15 @@ public final class Seeded {
     to.commit();
   }
 
-  /** The id of a seeded case. */
+  /** Returns the id of a seeded case. */
   public static String id(int number) {
     return "01SEED%020d".formatted(number);
   }
 
-  /** One more entry that holds nothing personal: the opening again, after the last one. */
+  /**
+   * Returns one more entry without personal data: a copy of the opening entry, chained after the
+   * last.
+   */
   public static StoredEntry after(PartnershipId p, List<StoredEntry> all) {
     StoredEntry last = all.get(all.size() - 1);
     StoredEntry as =
@@ -137,7 +140,7 @@ public final class Seeded {
       throws SQLException {
     byte[] previous = Chain.start();
     for (int place = 1; place <= each; place++) {
-      // the opening once, and then what came after it by turns
+      // the opening entry once, then the later entries in rotation
       StoredEntry as = entries.get(place == 1 ? 0 : 1 + (place - 2) % (entries.size() - 1));
       byte[] content = place == 1 ? opened(as, number) : as.content().array();
       byte[] hash = Chain.next(previous, p.value(), id(number), place, as.format(), content);

@@ -20,13 +20,16 @@ import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The command as somebody types it, on the shipped folder and a home that a service has left. */
-@DisplayName("The command that verifies the record")
+/**
+ * Runs the command as an operator would, with the packaged distribution and the data directory of a
+ * stopped service.
+ */
+@DisplayName("The command that verifies the audit trail")
 class VerifyCommandIT {
   private final Path home = Path.of("target/it", "verify-home-" + UUID.randomUUID());
   private final Path exported = home.resolveSibling(home.getFileName() + ".zip");
 
-  /** How it ended, and all that it said. */
+  /** The command's exit code and output. */
   private record Ended(int code, String said) {
     Ended must(int expected, String words) {
       assertEquals(expected, code, said);

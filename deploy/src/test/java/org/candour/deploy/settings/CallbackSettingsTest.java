@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Hosts of the own network that may be told")
+@DisplayName("Private hosts that webhooks may call")
 class CallbackSettingsTest {
   private static Map<String, String> with(String hosts) throws CannotStart {
     return CallbackSettings.forTheApplication(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A home holds what must outlive a restart")
+@DisplayName("The data directory holds what must survive a restart")
 class HomeTest {
   private static final Path HOMES = Path.of("target/test-homes");
 

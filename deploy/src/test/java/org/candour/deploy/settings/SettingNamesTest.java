@@ -19,7 +19,10 @@ class SettingNamesTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (`(?:candour|mp)[^|]*) \\|");
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
-  /** A name that begins with a dot stands in place of the last part of the first one in its row. */
+  /**
+   * Returns the documented setting names. A name starting with a dot replaces the last segment of
+   * the first name in its row.
+   */
   private static Set<String> onThePage() throws IOException {
     Set<String> names = new TreeSet<>();
     Matcher rows = ROW.matcher(Files.readString(Path.of("docs/settings.md")));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-@DisplayName("Settings go by their MicroProfile Config names")
+@DisplayName("Settings use their MicroProfile Config names")
 class SettingsTest {
   private final Properties properties = new Properties();
 

@@ -83,7 +83,7 @@ class AgencyContactIT extends Story {
     job("");
   }
 
-  /** Two entries under the headings of the template, as another program saves them. */
+  /** Fills the template with two entries and saves it with an independent library. */
   private static FilePayload filled(byte[] template, String day) throws IOException {
     try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(template))) {
       Row heads = book.getFirstSheet().read().get(0);

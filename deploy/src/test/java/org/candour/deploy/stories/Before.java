@@ -3,11 +3,11 @@ package org.candour.deploy.stories;
 import java.util.Map;
 import org.candour.deploy.browser.Visitor;
 
-/** What others have done before a story begins. */
+/** Sets up what other users have done before a story begins. */
 final class Before {
   private Before() {}
 
-  /** The business unit has begun a child's rapid review, and asked the police what they know. */
+  /** The business unit starts a child's rapid review and requests a return from the police. */
   static String rapidReview(Visitor unit, String child) {
     String aCase =
         unit.refers(
@@ -28,14 +28,14 @@ final class Before {
     return aCase;
   }
 
-  /** The panel has met today, and all of it agreed on this; ends with the meeting. */
+  /** The panel meets today and agrees unanimously on this option. Ends on the meeting's page. */
   static String decided(Visitor unit, String aCase, String option) {
     String meeting = unit.setsMeeting(aCase, "recommendation");
     decides(unit, meeting, option);
     return meeting;
   }
 
-  /** The panel meets, and all of it agrees on this. */
+  /** The panel agrees unanimously on this option at the given meeting. */
   static void decides(Visitor unit, String meeting, String option) {
     unit.arrive(meeting, "helen-marsh", "susan-bright", "tom-ferris");
     unit.decides(meeting, option);

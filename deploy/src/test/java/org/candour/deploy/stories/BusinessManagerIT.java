@@ -129,7 +129,7 @@ class BusinessManagerIT extends Story {
     grace.day("starts", TODAY);
     grace.answers("starts-time", "0:01");
     grace.presses("Put it on the agenda");
-    if (grace.page().locator("#proposed").count() > 0) { // today may be no working day
+    if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
       grace.presses("Put it on the agenda");
     }
     grace.reads("The case is on the agenda");

@@ -34,7 +34,7 @@ class ChairIT extends Story {
     isToldWhenTheAttendanceWasWrong(grace, aCase, meeting);
   }
 
-  /** The panel has met over an adult, and one of its members does not agree. */
+  /** The panel meets about an adult's case, and one member disagrees. */
   private static String thePanelDisagrees(Visitor grace) {
     Map<String, String> facts = new HashMap<>();
     facts.put("subject", "adult");
@@ -130,7 +130,7 @@ class ChairIT extends Story {
     assertTrue(readWord(karen.takes("As a Word document")).contains("Colin West joined late."));
   }
 
-  /** The text of a Word document, as it lies in the file. */
+  /** Returns the raw text of a Word document. */
   private static String readWord(byte[] file) throws IOException {
     try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(file))) {
       ZipEntry part = parts.getNextEntry();

@@ -18,15 +18,18 @@ import org.candour.deploy.browser.Barriers;
 import org.candour.deploy.browser.Visitor;
 
 /**
- * Somebody at work in a browser of their own, by links, fields and buttons. Pages that come and
- * fields that are filled in are counted. Where scripts run, each kind of page is looked at once for
- * barriers, at two widths.
+ * A simulated user in a separate browser who works only through links, fields and buttons. Page
+ * loads and filled fields are counted. With JavaScript enabled, each kind of page is checked once
+ * for accessibility, at two widths.
  */
 final class Colleague {
   private static final Set<String> LOOKED_AT = ConcurrentHashMap.newKeySet();
   private static final long PATIENCE = 90_000;
 
-  /** The questions of a button's form that were answered otherwise than the page came. */
+  /**
+   * A script that finds the questions in a button's form whose answers changed since the page
+   * loaded.
+   */
   private static final String FILLED_IN =
       """
       button => new Set([...(button.form ? button.form.elements : [])]
@@ -41,7 +44,9 @@ final class Colleague {
         .map(field => field.name.replace(/-(day|month|year|time)$/, ''))).size
       """;
 
-  /** A page that looks again by itself waits with it, or it would go while it is checked. */
+  /**
+   * Delays the refresh of a self-refreshing page, which would otherwise reload during the check.
+   */
   private static final String HELD =
       """
       const fetchNow = window.fetch
@@ -65,7 +70,7 @@ final class Colleague {
     page.addInitScript(HELD);
   }
 
-  /** What they do beside the story: it is neither counted nor looked at. */
+  /** Returns a driver for actions outside the story, which are neither counted nor checked. */
   Visitor beside() {
     return visitor;
   }
@@ -74,7 +79,7 @@ final class Colleague {
     return page;
   }
 
-  /** The address of the page without what was done last. */
+  /** Returns the page's URL without its flash message. */
   String address() {
     return page.url().replaceAll("[?#].*", "");
   }
@@ -84,12 +89,12 @@ final class Colleague {
     presses(name);
   }
 
-  /** Opens an address, such as one from a mail. */
+  /** Opens a URL, such as one from an email. */
   void opens(String address) {
     comes(() -> page.navigate(address));
   }
 
-  /** Goes to a part of the service by its menu. */
+  /** Opens a section of the service from the menu. */
   void goesTo(String section) {
     comes(() -> link(page.locator("nav[aria-label='Menu']"), section).click());
   }
@@ -98,12 +103,14 @@ final class Colleague {
     comes(() -> link(page.locator("main"), link).click());
   }
 
-  /** Follows the first link that ends like this, where several have the same words. */
+  /**
+   * Follows the first link whose URL has this ending, for when several links have the same text.
+   */
   void followsTo(String end) {
     comes(() -> page.locator("main a[href$='" + end + "']:visible").first().click());
   }
 
-  /** Takes up what stands first on their list of work, or first of this case. */
+  /** Opens the first item on the work list, or the first item for this case. */
   void takesUpWhatIsDue(String reference) {
     comes(
         () ->
@@ -112,7 +119,7 @@ final class Colleague {
                 .click());
   }
 
-  /** Finds a step among all of the case that is open, and does this with it. */
+  /** Finds a step among all steps of the current case and starts this act on it. */
   void takesUp(String step, String act) {
     follows("All steps");
     String task = ".app-tasks a[href$='/steps/" + step + "/" + act + "']";
@@ -130,7 +137,7 @@ final class Colleague {
     return in.locator("a:visible:has-text('" + text + "')").first();
   }
 
-  /** Unfolds what a page shows only when it is asked for. */
+  /** Expands a collapsed section. */
   void unfolds(String summary) {
     page.locator("summary:has-text('" + summary + "')").first().click();
   }
@@ -152,7 +159,7 @@ final class Colleague {
     visitor.date(field, day);
   }
 
-  /** Chooses one of several things a step can come to, on whichever page asks for it. */
+  /** Chooses one of a step's outcomes, on whichever page asks for it. */
   void chooses(String option) {
     answers("option", option);
     if (page.locator("input[name='seen']").count() == 0) {
@@ -164,7 +171,7 @@ final class Colleague {
     page.locator("#" + field).setInputFiles(files);
   }
 
-  /** Takes a file that a link leads to. */
+  /** Downloads the file behind a link. */
   byte[] takes(String link) throws IOException {
     Download download = page.waitForDownload(() -> link(page.locator("main"), link).click());
     return Files.readAllBytes(download.path());
@@ -176,12 +183,12 @@ final class Colleague {
     }
   }
 
-  /** Nothing like it stands on the page. */
+  /** Asserts that the page does not contain the text. */
   void readsNothingOf(String words) {
     assertTrue(!page.locator("main").innerText().contains(words), page.url());
   }
 
-  /** Looks at the page again until it says so, unless the page does that by itself. */
+  /** Reloads the page until it contains the text, unless it refreshes itself. */
   void waitsFor(String words) {
     long end = System.currentTimeMillis() + PATIENCE;
     while (!page.locator("main").innerText().contains(words)) {
@@ -198,7 +205,7 @@ final class Colleague {
     looks();
   }
 
-  /** Does what another page comes of. */
+  /** Performs an action that loads another page. */
   private void comes(Runnable act) {
     int before = came;
     act.run();
@@ -222,7 +229,7 @@ final class Colleague {
     }
   }
 
-  /** What stands in its headings says what kind of page it is. */
+  /** Identifies the kind of page by its headings. */
   private String kind() {
     return String.join("\n", page.locator("h1, h2, h3").allInnerTexts()).replaceAll("[0-9]+", "0");
   }

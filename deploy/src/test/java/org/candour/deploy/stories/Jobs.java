@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How many pages come and how many fields are filled in, for each job of a story. */
+/** Counts the page loads and filled fields of each job in a story. */
 final class Jobs {
   private final Map<String, Integer> pages = new LinkedHashMap<>();
   private final Map<String, Integer> fields = new LinkedHashMap<>();
   private String now = "";
 
-  /** What comes from now on belongs to this job; to none where it has no name. */
+  /** Attributes what follows to this job, or to none if the name is empty. */
   void begin(String job) {
     now = job;
     pages.putIfAbsent(job, 0);

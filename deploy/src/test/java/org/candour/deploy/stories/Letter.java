@@ -15,9 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A mail as it came.
+ * A received email.
  *
- * @param calendar what a calendar program reads in it
+ * @param calendar its iCalendar attachment, if any
  */
 record Letter(String subject, String text, Optional<ICalendar> calendar) {
   private static final Pattern LINK = Pattern.compile("http://\\S+");
@@ -49,7 +49,7 @@ record Letter(String subject, String text, Optional<ICalendar> calendar) {
     return Arrays.stream(words).allMatch(one -> (subject + "\n" + text).contains(one));
   }
 
-  /** The first link that leads to something like this. */
+  /** Returns the first link whose URL matches. */
   String link(String like) {
     return LINK.matcher(text)
         .results()

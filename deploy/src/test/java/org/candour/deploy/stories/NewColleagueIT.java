@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
-@DisplayName("A new colleague comes in by a mail and finds what is theirs")
+@DisplayName("A new colleague accepts an emailed invitation and finds their work")
 class NewColleagueIT extends Story {
   private static final String JO = "Jo Hartley";
 
@@ -54,7 +54,7 @@ class NewColleagueIT extends Story {
   private String link(String... before) throws Exception {
     Letter letter = mailTo("jo-hartley", "You are invited to Dudley");
     long end = System.currentTimeMillis() + 60_000;
-    while (before.length > 0 && letter.has(before)) { // the earlier one
+    while (before.length > 0 && letter.has(before)) { // skip the earlier email
       assertTrue(System.currentTimeMillis() < end, "no newer link");
       Thread.sleep(1000);
       letter = mailTo("jo-hartley", "You are invited to Dudley");

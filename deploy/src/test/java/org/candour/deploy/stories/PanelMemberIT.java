@@ -93,7 +93,7 @@ class PanelMemberIT extends Story {
     grace.date("starts", TODAY);
     grace.answer("starts-time", "0:01");
     grace.press("Move the meeting");
-    if (grace.page().locator("#proposed").count() > 0) { // today may be no working day
+    if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
       grace.press("Move the meeting");
     }
     grace.says("It has been recorded");

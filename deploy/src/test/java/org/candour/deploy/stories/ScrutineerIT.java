@@ -26,7 +26,7 @@ class ScrutineerIT extends Story {
     agrees(imran, aCase);
   }
 
-  /** Half an answer is for the agency alone. */
+  /** Starts a draft return, which only the agency can see. */
   private static String beginsToAnswer(Visitor tom, String aCase) {
     tom.choose(aCase, "agency-information", "return");
     tom.answer("answer-what-is-known", "Not yet for others.");

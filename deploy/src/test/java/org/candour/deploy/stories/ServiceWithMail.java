@@ -19,7 +19,7 @@ import org.candour.deploy.launch.FrontDoor;
 import org.candour.deploy.launch.OfTheProcess;
 import org.candour.deploy.launch.RunningService;
 
-/** The service with a mail server beside it, where everybody of one partnership has an address. */
+/** The service with a test mail server, and an email address for every user of one partnership. */
 final class ServiceWithMail implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
 
@@ -38,7 +38,10 @@ final class ServiceWithMail implements AutoCloseable {
     this.service = service;
   }
 
-  /** One for each way through the stories: what happens in one happens only once in a service. */
+  /**
+   * Returns one instance per mode, with or without JavaScript, because a story can run only once on
+   * a service.
+   */
   static ServiceWithMail get(boolean scripts) {
     return (scripts ? WITH_SCRIPTS : WITHOUT).get();
   }
@@ -52,7 +55,7 @@ final class ServiceWithMail implements AutoCloseable {
     return with;
   }
 
-  /** As the business unit does it, by a program. */
+  /** Sets the addresses through the REST API, as the business unit. */
   private void givesEverybodyAnAddress() {
     String people = "/partnerships/" + PARTNERSHIP + "/people";
     Client unit = new Client(address().resolve("/api"), token(), new Schemas("components: {}"));
@@ -90,12 +93,12 @@ final class ServiceWithMail implements AutoCloseable {
     return person + "@example.org";
   }
 
-  /** Where the service is. */
+  /** Returns the base URL of the service. */
   URI address() {
     return service.address();
   }
 
-  /** The newest mail to somebody that has all of these words in it, once it has come. */
+  /** Waits for and returns the newest email to this person that contains all these words. */
   Letter to(String person, String... words) throws MessagingException, IOException {
     goesAtOnce();
     long end = System.currentTimeMillis() + PATIENCE;
@@ -121,7 +124,10 @@ final class ServiceWithMail implements AutoCloseable {
     return found.stream().filter(its -> its.has(words)).reduce((earlier, later) -> later);
   }
 
-  /** Mails wait for some minutes, so that what belongs together goes together. */
+  /**
+   * Sends queued emails immediately. They normally wait a few minutes, so that related messages are
+   * batched.
+   */
   private void goesAtOnce() {
     String said =
         new DatabaseClient(service.home())

@@ -10,12 +10,15 @@ import org.candour.deploy.browser.BrowserTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Told once, and gone through twice: in browsers that run no scripts, and in those that do. */
+/**
+ * The base class of end-to-end user stories. Each story is written once and run twice: without and
+ * with JavaScript.
+ */
 abstract class Story extends BrowserTest {
   private final Jobs jobs = new Jobs();
   private boolean scripts;
 
-  /** All of it, from sign-in to the end. */
+  /** Runs the whole story, from sign-in to the end. */
   abstract void story() throws Exception;
 
   @Test
@@ -31,35 +34,35 @@ abstract class Story extends BrowserTest {
     story();
   }
 
-  /** What is done from now on is counted for this job. */
+  /** Attributes the following actions to this job. */
   void job(String name) {
     jobs.begin(name);
   }
 
-  /** Somebody sits down at a browser of their own and signs in. */
+  /** Opens a new browser and signs in as this user. */
   Colleague signsIn(String name) {
     Colleague colleague = comes(ServiceWithMail.PARTNERSHIP);
     colleague.signsIn(name);
     return colleague;
   }
 
-  /** Somebody sits down at a browser of their own. */
+  /** Opens a new browser without signing in. */
   Colleague comes(String partnership) {
     Page page = pageOf(ServiceWithMail.get(scripts).address(), scripts);
     return new Colleague(page, partnership, scripts, jobs);
   }
 
-  /** The newest mail to somebody that has all of these words in it. */
+  /** Returns the newest email to this person that contains all these words. */
   Letter mailTo(String person, String... words) throws Exception {
     return ServiceWithMail.get(scripts).to(person, words);
   }
 
-  /** An address without the part that says where the service is. */
+  /** Strips the service's base URL from a URL. */
   static String path(String address) {
     return URI.create(address).getPath();
   }
 
-  /** What a PDF says to a program that did not write it. */
+  /** Extracts the text of a PDF with an independent reader. */
   static String read(byte[] pdf) throws IOException {
     try (PDDocument all = Loader.loadPDF(pdf)) {
       return new PDFTextStripper().getText(all);

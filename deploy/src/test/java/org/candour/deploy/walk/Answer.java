@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What was answered, with all that could be read from it. */
+/** An HTTP response received by the crawl, with everything that can be read from it. */
 record Answer(int status, String head, String body) {
   /**
-   * Headers that differ from one answer to the next and say nothing of what was asked. The last one
-   * repeats the token that the browser sends, wherever a form could be.
+   * Headers that vary between responses and reveal nothing about the request. The last one echoes
+   * the browser's token on any page that could have a form.
    */
   private static final Set<String> OF_THE_MOMENT =
       Set.of(
@@ -24,7 +24,7 @@ record Answer(int status, String head, String body) {
           "x-request-id",
           "x-candour-form");
 
-  /** A walk is refused much, so that there is more, and other, each time one looks. */
+  /** The crawl causes many refusals, so the refusal log differs each time it is read. */
   private static final Pattern REFUSED =
       Pattern.compile("of [0-9,]+(?=</p>)|<tbody.*?</tbody>", Pattern.DOTALL);
 
@@ -34,17 +34,17 @@ record Answer(int status, String head, String body) {
   private static final Pattern KEY =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
 
-  /** When the session ends, which every request puts off. */
+  /** The session expiry, which every request extends. */
   private static final Pattern ENDS =
       Pattern.compile("data-left=\"\\d+\"|signed out at [\\d:apm]+");
 
-  /** By which a request is found in the log. */
+  /** The request id, which identifies a request in the log. */
   private static final Pattern REFERENCE = Pattern.compile("Reference: [2-9a-z]{8}\\.");
 
-  /** The seed of a sample, which a form offers afresh each time. */
+  /** The sample seed, which the form generates afresh each time. */
   private static final Pattern SEED = Pattern.compile("(id=\"seed\"[^>]{0,99}value=\")\\d{8}");
 
-  /** The hash of a text that is tried: it is another for each word that was put into the text. */
+  /** The hash of a dry-run policy text, which differs for each word inserted into it. */
   private static final Pattern TRIED =
       Pattern.compile("(\\{\"state\":\"[a-z]{1,9}\",\"sha256\":\")[0-9a-f]{64}");
 
@@ -62,7 +62,7 @@ record Answer(int status, String head, String body) {
     return new Answer(answer.statusCode(), head.toString(), answer.body());
   }
 
-  /** Without the moment at which it was given, and the keys that forms are given anew. */
+  /** Returns the response without its timestamps and freshly generated form keys. */
   Answer timeless() {
     return new Answer(status, timeless(head), timeless(body));
   }
@@ -82,7 +82,10 @@ record Answer(int status, String head, String body) {
     return status < 400;
   }
 
-  /** As it would be if another word had been sent. Short ones are looked for whole, in markup. */
+  /**
+   * Returns the response as it would be if another word had been sent. Short words are matched only
+   * as whole values in markup.
+   */
   Answer saying(String instead, String sent) {
     if (sent.length() >= 8) {
       return new Answer(status, head.replace(sent, instead), body.replace(sent, instead));
@@ -97,7 +100,7 @@ record Answer(int status, String head, String body) {
     return new Answer(status, head.replaceAll(segment, "/" + instead), replaced);
   }
 
-  /** Where another differs from it, with some of what is around. */
+  /** Describes the first difference from another response, with context. */
   String against(Answer other) {
     String one = timeless().plain();
     String two = other.timeless().plain();

@@ -3,9 +3,9 @@ package org.candour.deploy.walk;
 import java.util.Map;
 
 /**
- * One request, ready to be sent.
+ * A request that is ready to send.
  *
- * @param what the operation or route it is made for
+ * @param what the operation or route it is for
  */
 record Ask(
     String what,
@@ -22,7 +22,7 @@ record Ask(
     return path.startsWith("/api/");
   }
 
-  /** Whether this text is part of what is sent, so that its return betrays nothing. */
+  /** Checks whether the request contains this text, in which case echoing it leaks nothing. */
   boolean says(String text) {
     String sent = path + "\n" + body;
     return sent.contains(text) || headers.containsValue(text) || sent.contains(Asked.encoded(text));

@@ -12,14 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Something that can be asked of the service: an operation of the description, in one form of its
- * body, or a route of the pages.
+ * An endpoint to crawl: an OpenAPI operation with one variant of its body, or a page route.
  *
  * @param template the path with its parameters in braces
- * @param query the parameters behind the question mark
- * @param headers the parameters that are headers
- * @param sends what its body is made of
- * @param open whether it is for people who have not signed in
+ * @param query the query parameters
+ * @param headers the header parameters
+ * @param sends the template of its body
+ * @param open whether it is available without signing in
  */
 record Asked(
     String what,
@@ -31,9 +30,9 @@ record Asked(
     boolean open) {
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 
-  /** What is sent with a request. */
+  /** A template for a request body. */
   interface Sent {
-    /** Nothing. */
+    /** The empty body. */
     Sent NOTHING =
         new Sent() {
           @Override
@@ -50,9 +49,9 @@ record Asked(
     String type();
 
     /**
-     * The body.
+     * Builds the body.
      *
-     * @param besides names that are put in although they may be left out
+     * @param besides the optional fields to include
      */
     String body(Values values, Set<String> besides);
   }
@@ -62,7 +61,7 @@ record Asked(
     headers = List.copyOf(headers);
   }
 
-  /** The names of the parameters in the path, in order. */
+  /** Returns the names of the path parameters, in order. */
   Set<String> path() {
     Set<String> names = new LinkedHashSet<>();
     Matcher parameter = PARAMETER.matcher(template);
@@ -72,7 +71,10 @@ record Asked(
     return names;
   }
 
-  /** With these values in path, query and headers, and those in the body. */
+  /**
+   * Builds a request from one set of values for the path, query and headers, and another for the
+   * body.
+   */
   Ask with(Values address, Values body, Set<String> besides) {
     Map<String, String> sent = new LinkedHashMap<>();
     for (String header : headers) {
@@ -83,7 +85,7 @@ record Asked(
     return new Ask(what, method, address(address), sends.type(), sends.body(body, besides), sent);
   }
 
-  /** With these values everywhere. */
+  /** Builds a request that uses the same values throughout. */
   Ask with(Values values) {
     return with(values, values, Set.of());
   }

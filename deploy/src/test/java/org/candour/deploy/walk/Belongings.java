@@ -24,28 +24,28 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A case of one partnership with a meeting that has it on its agenda, made through the interface,
- * and what they are found by. Its texts hold words that stand nowhere else.
+ * One partnership's test data for the crawl: a case and a meeting with it on the agenda, created
+ * through the REST API, and their ids. Its texts contain unique marker words.
  *
- * @param unit somebody of the partnership's business unit
+ * @param unit a member of the partnership's business unit
  */
 record Belongings(Somebody unit, String partnership, Values values, Set<String> marks) {
   private static final ObjectMapper JSON = new ObjectMapper();
   static final ZoneId LONDON = ZoneId.of("Europe/London");
 
   /**
-   * What to record so that there is something of everything.
+   * The script that creates one record of every kind.
    *
    * @param refer the body of the referral, with MARK in its texts
-   * @param entries bodies of entries on the case
-   * @param decision the step that goes to a meeting, and an option of it
+   * @param entries the bodies of entries on the case
+   * @param decision the step that goes to a meeting, and one of its options
    * @param arrival the body of an arrival at the meeting
-   * @param fact something more that becomes known, as {@code died=false}
-   * @param unit somebody of the business unit
-   * @param scrutineer who scrutinises, or nobody
-   * @param asking two people for whom the case does not open, or none
-   * @param agency for which somebody is appointed
-   * @param declares what is declared before a case is shown, or nothing
+   * @param fact a further fact to record, such as {@code died=false}
+   * @param unit a member of the business unit
+   * @param scrutineer the scrutineer, if any
+   * @param asking two people without access to the case, or none
+   * @param agency the agency for which a person is appointed
+   * @param declares the declarations required before a case is shown, if any
    */
   record Story(
       String partnership,
@@ -77,7 +77,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     }
     anAction(unit, aCase, story.agency(), mark);
     String bodies = base + "/bodies/" + story.body() + "/meetings";
-    // now, since nobody comes to a meeting before its day
+    // starts now, because arrivals cannot be recorded before the day of a meeting
     Instant starts = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String meeting =
         bodies
@@ -109,12 +109,12 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
         .marked(mark, last(aCase), get(unit, meeting).path("maySit"));
   }
 
-  /** What is not there, where a framework need not have one. */
+  /** Returns an id that does not exist, for things that a framework need not have. */
   private static String none() {
     return "none-" + mark().toLowerCase(Locale.ROOT);
   }
 
-  /** A word of letters only that stands nowhere else. */
+  /** Returns a unique marker word made of letters only. */
   private static String mark() {
     StringBuilder word = new StringBuilder("Quill");
     UUID.randomUUID()
@@ -184,7 +184,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     packed(unit, aCase + "/reviews/" + all.get("review") + "/packs");
     packed(unit, meeting + "/packs");
     all.put("keepNoteOnPack:part", "1");
-    attached(unit, aCase); // so that a supplement can be made
+    attached(unit, aCase); // so that a supplementary pack can be made
     attached(unit, meeting);
     minutes(unit, meeting, all);
     aReturn(review, all);
@@ -194,7 +194,8 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("by", "2099-01-01");
     all.put("listActions:which", "open");
     all.put("{partnership}/actions:which", "");
-    all.put("{partnership}/actions:agency", story.agency()); // which owes the action that is there
+    all.put(
+        "{partnership}/actions:agency", story.agency()); // the agency that owns the existing action
     all.put("actions", "action-1");
     all.put("option", story.option());
     all.put("outcome", "agrees");
@@ -203,7 +204,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
       all.put(name, arrival.at("/what/person").asText());
     }
     all.put("seat", seen.at("/seats/0/id").asText());
-    all.put("place", "2"); // of the referral, after the opening of the case
+    all.put("place", "2"); // the referral, which follows the opening of the case
     all.put("arrivals:place", arrival.path("place").asText());
     all.put("correct-attendance:place", arrival.path("place").asText());
     all.put("version", Integer.toString(newest(story)));
@@ -226,7 +227,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
       all.put(day, "2026-11-16");
     }
     all.put("record-facts:facts", story.fact());
-    all.put("correct:field", "withdrawn"); // which takes no value, and which a referral refuses
+    all.put("correct:field", "withdrawn"); // takes no value, and is refused for a referral
     all.put("received", "");
     all.put("stage", "");
     all.put("ended", "");
@@ -239,7 +240,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("getDeadlinesSheet:due", "all");
     all.put("getActionsSheet:which", "open");
     all.put("getFiguresSheet:to", "2026-12-31");
-    all.put("which", "0123456789abcdef"); // no session: nobody is signed out on the way
+    all.put("which", "0123456789abcdef"); // matches no session, so the crawl signs no user out
     all.put("later", "yes");
     all.put("only", "here");
     all.put("getCaseParts:only", "facts,steps,next,obligations,meetings,papers,names");
@@ -263,7 +264,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     return all;
   }
 
-  /** With a partnership that an operator has opened, and the link of its first person. */
+  /** Adds a partnership opened by an operator, and the invitation link of its first user. */
   Belongings openedBy(Somebody operator) {
     Map<String, String> all = new HashMap<>(values.byName());
     all.put("region", "england-and-wales");
@@ -283,7 +284,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     return new Belongings(unit, partnership, new Values(all), marks);
   }
 
-  /** Another of the partnership's cases in the place of this one, picked by chance. */
+  /** Replaces the case with another of the partnership's cases, chosen at random. */
   Belongings another(Random chance) {
     String cases = "/api/partnerships/" + partnership + "/cases";
     List<String> references = new ArrayList<>();
@@ -301,7 +302,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     return new Belongings(unit, partnership, others, marks);
   }
 
-  /** With the tags of how the case and the meeting are now. */
+  /** Refreshes the ETags of the case and the meeting. */
   Belongings seenNow() {
     String base = "/api/partnerships/" + partnership;
     JsonNode file = get(unit, base + "/cases/" + values.of("", "reference"));
@@ -317,7 +318,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     return new Belongings(unit, partnership, new Values(all), marks);
   }
 
-  /** The first step that is to be done. */
+  /** Returns the first step on offer. */
   private static Optional<String> offer(JsonNode next) {
     for (JsonNode offer : next) {
       if (offer.path("act").asText().equals("do")) {
@@ -328,10 +329,10 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
   }
 
   /**
-   * Says that a duty was done, on a day for which nobody has said so yet: what was said before may
-   * be taken back by somebody else.
+   * Records a duty as done on a day not used yet, because another user may withdraw an earlier
+   * record.
    *
-   * @return the place of the entry
+   * @return the sequence number of the entry
    */
   private static String done(Somebody unit, String base, JsonNode duty) {
     String days = duty.path("done").findValuesAsText("happened").toString();
@@ -350,7 +351,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
         .asText();
   }
 
-  /** An action that is overdue, so that there is somebody to remind. */
+  /** Creates an overdue action, so that there is an owner to remind. */
   private static void anAction(Somebody unit, String aCase, String agency, String mark) {
     String past = "'" + LocalDate.now(LONDON).minusDays(1) + "'";
     post(
@@ -369,7 +370,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
             + "}");
   }
 
-  /** What an agency owes and has not sent, which is for its own people. */
+  /** Finds an agency's outstanding return, which only its own staff can see. */
   private static void aReturn(JsonNode review, Map<String, String> all) {
     for (JsonNode due : review.path("steps").findParents("owes")) {
       String owes = due.at("/owes/code").asText();
@@ -387,7 +388,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("everybody", "yes");
   }
 
-  /** A duty outside any review, which is said to have been done, where the framework has one. */
+  /** Records a recurring duty as done, if the framework has one. */
   private static void aDuty(Somebody unit, String base, Map<String, String> all) {
     for (JsonNode duty : get(unit, base + "/duties").findParents("mayRecord")) {
       if (duty.path("mayRecord").asBoolean()) {
@@ -398,18 +399,18 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
         return;
       }
     }
-    // a framework need not have one: then what would be one is asked for, as everywhere
+    // a framework need not have one; the crawl then requests a non-existent one, as elsewhere
     all.put("duty", none());
     all.put("take-back-duty:place", "1");
     all.put("duties/{duty}:place", "1");
   }
 
-  /** A draft of the policy that is being written, and one that was sent for approval before it. */
+  /** Creates an open policy draft, and an earlier one that was submitted for approval. */
   private static void aDraft(Somebody unit, String base, Map<String, String> all) {
     if (get(unit, base + "/drafts").path("drafts").isEmpty()) {
       JsonNode begun = post(unit, base + "/drafts", "{}");
       String sent = base + "/drafts/" + begun.at("/draft/draft").asText();
-      String other = "(?m)( says: [^\"',\n]+)\\.$"; // a sentence that ends its line
+      String other = "(?m)( says: [^\"',\n]+)\\.$"; // a sentence at the end of its line
       write(
           unit, sent + "/text", begun.path("text").asText().replaceFirst(other, "$1 as ever."), 1);
       write(unit, sent + "/examples", DraftExamples.shortened(begun.path("examples").asText()), 2);
@@ -455,15 +456,15 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     sent(unit, new Ask("", "PUT", path, "application/yaml", yaml, made));
   }
 
-  /** They are played once the page is asked for, and shown when it is asked again. */
+  /** The first request for the page starts the examples, and a later one shows their results. */
   private static void playExamples(Somebody unit, String page) {
     Ask checks = new Ask("", "GET", page, "", "", Map.of());
     Polling.until("the examples have run", () -> !unit.send(checks).tells("are being played"));
   }
 
   /**
-   * Programs that are told: one that stays, and one that is ended on the way. None is sent
-   * anything, since the service has no public address.
+   * Creates two webhooks: one that remains and one that the crawl removes. Neither receives
+   * anything, because the service has no public URL.
    */
   private static void callbacks(Somebody unit, String base, Map<String, String> all) {
     String address = "https://cases.example.org/told";
@@ -477,7 +478,9 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     all.put("since", "0");
   }
 
-  /** Somebody who can be told by mail. None went astray, so one is asked for that is not there. */
+  /**
+   * Gives a person an email address. No email has failed, so the crawl requests a non-existent one.
+   */
   private static void anAddress(Somebody unit, Story story, String base, Map<String, String> all) {
     all.put("mail", "01kc0t9x4c0000000000000000");
     for (JsonNode person : get(unit, base + "/people").findParents("name")) {
@@ -496,14 +499,14 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     throw new IllegalStateException("The business unit is not among the people.");
   }
 
-  /** A sandbox in which somebody is one of its people. */
+  /** Creates a sandbox in which the user acts as one of its people. */
   private static void aSandbox(Somebody unit, String base, Map<String, String> all) {
     boolean open = unit.send(new Ask("", "GET", base + "/sandbox", "", "", Map.of())).good();
     JsonNode sandbox = open ? get(unit, base + "/sandbox") : post(unit, base + "/sandbox", "{}");
     all.put("plays", sandbox.path("plays").asText());
   }
 
-  /** A decision of another case, which has a proof. */
+  /** Finds a decision in another case that has a proof. */
   private static void aDecision(Somebody unit, String base, Map<String, String> all) {
     for (JsonNode one : get(unit, base + "/cases").path("cases")) {
       String reference = one.path("reference").asText();
@@ -536,7 +539,7 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
     return sent(who, new Ask("", "GET", path, "", "", Map.of()));
   }
 
-  /** A file, attached to a case or to a meeting. */
+  /** Attaches a file to a case or a meeting. */
   private static JsonNode attached(Somebody who, String to) {
     return sent(
         who,
@@ -549,15 +552,15 @@ record Belongings(Somebody unit, String partnership, Values values, Set<String> 
             Map.of()));
   }
 
-  /** A pack, which is made behind the pages. */
+  /** Makes a pack, which is generated in the background. */
   private static void packed(Somebody who, String packs) {
     post(who, packs, "");
     Polling.until("the pack is built", () -> get(who, packs + "/1").path("pages").asInt() > 0);
   }
 
-  /** Minutes with a note, which are sent where somebody was there to confirm them. */
+  /** Writes minutes with a note, and submits them if an attendee can confirm them. */
   private static void minutes(Somebody unit, String meeting, Map<String, String> all) {
-    String nothing = "e3b0c44298fc1c14"; // the mark of no text
+    String nothing = "e3b0c44298fc1c14"; // the fingerprint of empty text
     all.put("write-minutes:part", "other-business");
     all.put("minutes/parts:part", "other-business");
     all.put("write-minutes:text", "A few words.");

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A browser that everybody uses, one after the other: what it keeps of one person is there when the
- * next one asks.
+ * The cookies of a browser that all users share in turn, so that what it keeps from one user is
+ * sent with the next user's requests.
  */
 final class Browser {
   private static final String KEPT = "candour-kept=";
 
   private final AtomicReference<String> kept = new AtomicReference<>("");
 
-  /** Takes in the key to forms that were sent too late. */
+  /** Stores the cookie that holds the key to saved forms. */
   void take(List<String> cookies) {
     cookies.stream()
         .filter(cookie -> cookie.startsWith(KEPT))
@@ -20,7 +20,7 @@ final class Browser {
         .forEach(kept::set);
   }
 
-  /** What it sends besides who is signed in. */
+  /** Returns the cookies sent in addition to the session cookie. */
   String cookies() {
     return kept.get().isEmpty() ? "" : "; " + kept.get();
   }

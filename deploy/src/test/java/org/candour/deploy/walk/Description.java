@@ -10,7 +10,7 @@ import java.util.Set;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The description that the service gives of its interface: every operation in every form. */
+/** The service's OpenAPI specification, read as every operation with every variant of its body. */
 record Description(JsonNode document) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> VERBS = Set.of("get", "put", "post", "delete", "patch");
@@ -50,7 +50,7 @@ record Description(JsonNode document) {
         switch (parameter.path("in").asText()) {
           case "query" -> query.add(name);
           case "header" -> headers.add(name);
-          default -> {} // the path says its own
+          default -> {} // path parameters come from the path template
         }
       }
     }
@@ -70,7 +70,7 @@ record Description(JsonNode document) {
     return forms;
   }
 
-  /** By operation and form, as {@code recordOnCase do-step}. */
+  /** Returns the body templates by operation and variant, such as {@code recordOnCase do-step}. */
   private Map<String, Asked.Sent> bodies(String id, JsonNode body) {
     if (body.isMissingNode()) {
       return Map.of(id, Asked.Sent.NOTHING);
@@ -102,7 +102,7 @@ record Description(JsonNode document) {
     return forms;
   }
 
-  /** What a reference leads to, or the node itself. */
+  /** Resolves a reference, or returns the node itself. */
   JsonNode resolved(JsonNode node) {
     JsonNode found = node;
     while (found.has("$ref")) {
@@ -111,7 +111,7 @@ record Description(JsonNode document) {
     return found;
   }
 
-  /** A file as it is. */
+  /** A raw file body. */
   private record AFile() implements Asked.Sent {
     @Override
     public String type() {
@@ -124,7 +124,7 @@ record Description(JsonNode document) {
     }
   }
 
-  /** A document as text, said by the name {@code yaml}. */
+  /** A text document body, taken from the value named {@code yaml}. */
   private record Text(String what, String type) implements Asked.Sent {
     @Override
     public String body(Values values, Set<String> besides) {

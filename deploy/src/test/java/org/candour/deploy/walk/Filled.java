@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A JSON body made from its schema: what it needs, and what else is asked for by name. */
+/**
+ * A JSON body generated from its schema, with the required fields and any optional ones requested
+ * by name.
+ */
 record Filled(Description description, String what, JsonNode schema) implements Asked.Sent {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -29,7 +32,7 @@ record Filled(Description description, String what, JsonNode schema) implements 
     Set<String> needed = new TreeSet<>();
     gather(wanted, parts, needed);
     if (what.equals("keepOwnNote")) {
-      needed.add("text"); // only a note that is there already goes without
+      needed.add("text"); // only an existing note may omit its text
     }
     if (!parts.isEmpty()) {
       ObjectNode all = JSON.createObjectNode();
@@ -57,7 +60,7 @@ record Filled(Description description, String what, JsonNode schema) implements 
     };
   }
 
-  /** The one that is said, or the first. */
+  /** Returns the configured enum value, or else the first. */
   private JsonNode chosen(String name, JsonNode words, Values values) {
     for (JsonNode word : words) {
       if (values.knows(what, name) && values.of(what, name).equals(word.asText())) {
@@ -67,7 +70,7 @@ record Filled(Description description, String what, JsonNode schema) implements 
     return words.path(0);
   }
 
-  /** Answers and facts, by names of the framework: those that are said, or none. */
+  /** Returns the configured answers and facts, keyed by framework field id, or none. */
   private JsonNode answers(String name, Values values) {
     ObjectNode all = JSON.createObjectNode();
     if (values.knows(what, name)) {

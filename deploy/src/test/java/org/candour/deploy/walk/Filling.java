@@ -88,8 +88,9 @@ final class Filling {
   }
 
   /**
-   * Written where a policy asks agencies for one, which none of the walk does. So it is asked for
-   * with what belongs to others alone, and with the form of the return that it is part of.
+   * A chronology exists only if a policy asks agencies for one, and none in the crawl does. Its
+   * endpoints are therefore called only with foreign data, using the form of the return it belongs
+   * to.
    */
   private static boolean isChronology(String what) {
     return what.contains("/chronology");
@@ -102,11 +103,11 @@ final class Filling {
   private List<Asked> everything() {
     List<Asked> all = new ArrayList<>(operations);
     routes.all().forEach(route -> all.add(withLinks(route)));
-    // minutes are asked for as they were sent, before anything changes them or their meeting
+    // request the minutes as submitted, before anything changes them or their meeting
     all.sort(Comparator.comparing(asked -> !isOfSentMinutes(asked)));
     // once the first user has joined a partnership, the operator can no longer renew its link
     all.sort(Comparator.comparing(asked -> asked.template().matches("(/api)?/join.*")));
-    // nothing is left of a case that was opened by mistake, so that comes last
+    // closing a case as opened by mistake leaves nothing to request, so it comes last
     all.sort(Comparator.comparing(asked -> asked.what().equals("recordOnCase set-aside")));
     return all;
   }
@@ -238,7 +239,7 @@ final class Filling {
     return new PageForm(search.action() + "/bundle", fields, search.from(), false);
   }
 
-  /** A route that takes a form, with the form of the page that leads to it. */
+  /** Pairs a POST route with the page form that submits to it. */
   private Asked posted(Asked asked) {
     if (!takesForm(asked)) {
       return asked;
@@ -261,7 +262,7 @@ final class Filling {
         : route.equals(Optional.of(asked));
   }
 
-  /** What was found in no partnership, and how that was said. */
+  /** Returns the endpoints that were found in no partnership, with their responses. */
   Map<String, String> foundNowhere() {
     Map<String, String> nowhere = new TreeMap<>(notFound);
     nowhere.keySet().removeAll(found);

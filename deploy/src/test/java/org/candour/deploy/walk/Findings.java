@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** What a walk met that should not be, and how many requests it took. */
+/** Collects the violations that a crawl found and counts its requests. */
 final class Findings {
   private static final int TOO_OFTEN = 429;
   private static final Duration PAUSE = Duration.ofSeconds(7);
@@ -18,7 +18,7 @@ final class Findings {
   private final List<String> all = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger requests = new AtomicInteger();
 
-  /** Sends it, and looks for what is none of theirs in the answer. */
+  /** Sends the request and checks the response for strings that the user must not see. */
   Answer send(Somebody who, Ask ask, Set<String> hidden) {
     requests.incrementAndGet();
     Answer answer = patiently(who, ask);
@@ -30,7 +30,7 @@ final class Findings {
     return answer;
   }
 
-  /** What may be asked only so often is asked again: that answer says nothing about the walk. */
+  /** Retries a rate-limited request, because that response says nothing about isolation. */
   private static Answer patiently(Somebody who, Ask ask) {
     Answer answer = who.send(ask);
     for (int i = 0; i < 5 && answer.status() == TOO_OFTEN; i++) {

@@ -13,28 +13,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * People of a partnership who have to do with one case, made through the interface: one who is new,
- * appointed and invited to an item, one who answers for an agency, one with a conflict of interest,
- * one who asks to open the case, one for whom that was granted, and what one of the business unit
- * wrote too late.
+ * Creates, through the REST API, the people connected with one case: a new appointee invited to an
+ * item, an agency representative, one with a conflict of interest, one with a pending access
+ * request and one with a granted request. It also creates a form that a business unit member
+ * submitted after their session expired.
  *
- * @param base of the partnership at the interface
- * @param mark stands in every name and text
+ * @param base the partnership's REST API path
+ * @param mark the marker word in every name and text
  */
 record Involved(Cast cast, String base, String reference, String mark) {
   private static final Pattern KEPT = Pattern.compile("name=\"id\" value=\"([0-9a-f]+)\"");
 
   /**
-   * Who does what.
+   * The users and their roles.
    *
-   * @param asking who ask to open the case, which does not open for them: the first one waits
-   * @param late of the business unit, whose session has ended
-   * @param scrutineer where somebody scrutinises
+   * @param asking the users who request access to the case; the first request stays pending
+   * @param late a business unit member whose session has expired
+   * @param scrutineer the scrutineer, if there is one
    */
   record Cast(
       Somebody unit, Map<String, Somebody> asking, Somebody late, Optional<Somebody> scrutineer) {}
 
-  /** With what they are found by. */
+  /** Creates the data and returns its ids by parameter name. */
   Map<String, String> made(String agency, String meeting, String item) {
     Map<String, String> all = new HashMap<>();
     String one = named("Robin");
@@ -69,7 +69,7 @@ record Involved(Cast cast, String base, String reference, String mark) {
     return all;
   }
 
-  /** A day far ahead that was not closed yet, by its place. */
+  /** Closes an unused day far in the future and returns the entry's sequence number. */
   private String closed() {
     String days = base + "/closure-days";
     String known = Belongings.get(cast.unit(), days).toString();
@@ -84,7 +84,7 @@ record Involved(Cast cast, String base, String reference, String mark) {
     return all.path(all.size() - 1).path("place").asText();
   }
 
-  /** Somebody who answers for the agency that referred the case. */
+  /** Makes the person a representative of the referring agency. */
   private Map<String, String> answering(String person) {
     String agency =
         Belongings.get(cast.unit(), base + "/cases/" + reference).at("/reviews/0/agency").asText();
@@ -102,7 +102,7 @@ record Involved(Cast cast, String base, String reference, String mark) {
     return id;
   }
 
-  /** Somebody who has not come in, and what another is invited by. */
+  /** Creates a pending invitation, and the values for inviting another person. */
   private Map<String, String> invited(String agency) {
     String address = mark.toLowerCase(Locale.ROOT) + "@example.org";
     JsonNode now =
@@ -143,13 +143,13 @@ record Involved(Cast cast, String base, String reference, String mark) {
         "Nora " + mark);
   }
 
-  /** Where a name stands that may be erased. */
+  /** Returns the location of a name that can be erased. */
   private String lastNamed() {
     JsonNode journal = Belongings.get(cast.unit(), base + "/people/journal");
     return Belongings.last(journal.path("entries"), "person-named").path("place").asText();
   }
 
-  /** For an agency, so that nothing of the framework has to be declared. */
+  /** Appoints the person to an agency, which needs no declarations under the framework. */
   private Map<String, String> appointed(String person, String agency) {
     JsonNode now =
         Belongings.post(
@@ -199,7 +199,7 @@ record Involved(Cast cast, String base, String reference, String mark) {
     return all;
   }
 
-  /** A sample, of which nobody is to be told elsewhere, by its place. */
+  /** Draws a sample, which must not leak to other partnerships, and returns its sequence number. */
   private String sampled(Somebody scrutineer) {
     return Belongings.post(
             scrutineer,
@@ -216,7 +216,7 @@ record Involved(Cast cast, String base, String reference, String mark) {
         "{'do': '" + what + "', 'person': '" + person + "'" + more.replace("MARK", mark) + "}");
   }
 
-  /** The form is kept in the browser for whoever sent it, and for nobody else. */
+  /** Creates a saved form, which is kept in that browser only for the user who submitted it. */
   private String kept() {
     Set<String> before = allKept();
     String page = base.replaceFirst("^/api/partnerships", "/p") + "/cases/" + reference + "/facts";

@@ -34,15 +34,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Every operation of the description and every route of the pages, asked with what belongs to
- * another partnership, as everybody. What is to be asked is read from the running service and from
- * the classes of the pages: a new operation or route is walked without being added here, and one
- * that cannot be filled fails.
+ * Verifies tenant isolation by calling every OpenAPI operation and page route with another
+ * partnership's data, as every kind of user. Endpoints are discovered from the running service and
+ * the controller classes, so new ones are crawled automatically, and one that cannot be filled
+ * fails the test.
  */
 @DisplayName("Of another partnership")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IsolationIT {
-  /** Which of the other cases are asked for besides. */
+  /** Selects which other cases are also requested. */
   private static final long SEED = 20_260_114;
 
   /** How much is crawled, set by {@code -Dcandour.walk}. Every depth requests every route. */
@@ -160,7 +160,7 @@ class IsolationIT {
         .openedBy(operator());
   }
 
-  /** Whoever runs the service, who holds nothing in any partnership. */
+  /** Returns the operator, who has no role in any partnership. */
   private Somebody operator() {
     return somebody("an operator of the service", "service", "robin-ellis");
   }
@@ -213,7 +213,10 @@ class IsolationIT {
             .toList());
   }
 
-  /** An erasure takes what was kept in its own partnership, and the walk erases in its own. */
+  /**
+   * An erasure removes saved forms only in its own partnership, and the crawl erases only in its
+   * own.
+   */
   @Test
   void what_somebody_wrote_too_late_is_still_kept_for_them() {
     crawl();
@@ -230,7 +233,7 @@ class IsolationIT {
 
   @Test
   void who_is_made_known_by_what_the_sign_in_calls_somebody_there_brings_nothing_along() {
-    crawl(); // the walks look for that word, which is here from now on
+    crawl(); // crawl first: the crawls search for that word, which exists here afterwards
     String theirs = dudley.values().of("", "who");
     Set<String> hidden = minus(dudley.marks(), miltonKeynes.marks());
     hidden.removeIf(theirs::contains);
@@ -339,7 +342,7 @@ class IsolationIT {
     return WHOLE ? Stream.concat(some.stream(), others.get().stream()).toList() : some;
   }
 
-  /** Signed in twice, so that there is a session elsewhere to be shown and ended. */
+  /** Signs the user in twice, so that there is a second session to list and end. */
   private Somebody somebody(String role, String partnership, String person) {
     FrontDoor.Person one = new FrontDoor.Person(partnership, person);
     return signedIn.computeIfAbsent(
@@ -351,7 +354,7 @@ class IsolationIT {
                 .orElseThrow());
   }
 
-  /** One of three that together are all of it. */
+  /** Returns one of three shares that together cover all endpoints. */
   private static List<Asked> part(List<Asked> everything, int which) {
     return WHOLE
         ? everything

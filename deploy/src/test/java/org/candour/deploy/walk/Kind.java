@@ -3,15 +3,18 @@ package org.candour.deploy.walk;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a name that is put into requests is the name of. */
+/** Classifies a request parameter by what its value identifies. */
 enum Kind {
-  /** A record of one partnership: to everybody else it is not found. */
+  /** A record of one partnership, which all others must not find. */
   OWN,
-  /** Somebody of one partnership. */
+  /** A person of one partnership. */
   PERSON,
-  /** A word of a partnership's framework, which another may have too. */
+  /** An id from a partnership's framework, which another may share. */
   OF_FRAMEWORK,
-  /** A number that every partnership counts for itself, or a word of the service: nobody's own. */
+  /**
+   * A number that each partnership counts separately, or a keyword of the service. It belongs to no
+   * tenant.
+   */
   COMMON;
 
   private static final Map<String, Kind> BY_NAME =
@@ -51,10 +54,12 @@ enum Kind {
   }
 
   /**
-   * Whether this makes somebody known by what the sign-in calls them. That is nobody's own: one
-   * person may serve several partnerships, and each may say so without knowing of the others. It is
-   * asked apart from the walk, since the word is one's own after it. So is each word of a policy's
-   * text, and what was written once is no longer what a second text was made from.
+   * Checks whether the parameter adds a person by their sign-in subject id.
+   *
+   * <p>That id belongs to no tenant: one person may serve several partnerships, and each may add
+   * them without knowing of the others. It is tested apart from the crawl, because the value then
+   * becomes the tenant's own. The same applies to every word of a policy text, where one write also
+   * outdates the base of a second.
    */
   static boolean makesKnown(String what, String name) {
     return what.startsWith("writeDraft")
@@ -62,7 +67,7 @@ enum Kind {
         || (what.equals("POST /p/{partnership}/people/name") && name.equals("who"));
   }
 
-  /** Something of this kind that never was anywhere, shaped like this one. */
+  /** Returns a non-existent value of this kind, in the same format as the given one. */
   String madeUp(String like) {
     return switch (this) {
       case OWN ->

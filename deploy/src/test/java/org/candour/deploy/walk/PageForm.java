@@ -11,12 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A form as a page shows it, filled in: what is filled stays, the first of several answers is
- * taken, and what is empty gets a few words or a day.
+ * A form scraped from a page and filled in: existing values stay, choices take their first option,
+ * and empty fields get a few words or a date.
  *
  * @param action the path it is posted to
- * @param from the values under which the page was shown: where they stand, others are put
- * @param withFiles whether it takes files
+ * @param from the values with which the page was requested; their occurrences are replaced on
+ *     submission
+ * @param withFiles whether it accepts files
  */
 record PageForm(
     String action, List<Map.Entry<String, String>> fields, Values from, boolean withFiles)
@@ -33,7 +34,7 @@ record PageForm(
   private static final Pattern ATTRIBUTE = Pattern.compile("([a-z-]+)(?:=\"([^\"]*)\")?");
   private static final List<String> CHOSEN_ALONE = List.of("radio", "checkbox");
 
-  /** Every form of a page that is posted. */
+  /** Returns every POST form on a page. */
   static List<PageForm> on(String page, String address, Values from) {
     List<PageForm> forms = new ArrayList<>();
     Matcher form = FORM.matcher(page);
@@ -49,7 +50,7 @@ record PageForm(
     return forms;
   }
 
-  /** The names that links and forms put behind the question mark, by the path that they lead to. */
+  /** Returns the query parameters used by links and forms, by target path. */
   static Map<String, Set<String>> asked(String page, String address) {
     Map<String, Set<String>> all = new LinkedHashMap<>();
     Matcher link = LINK.matcher(page);
@@ -146,7 +147,8 @@ record PageForm(
   }
 
   /**
-   * How much of it is about what the page was asked for: a page may have one for each of several.
+   * Scores how closely the form matches the page's requested values, because a page may have one
+   * form for each of several items.
    */
   long own() {
     return fields.stream()
@@ -167,7 +169,9 @@ record PageForm(
         : "application/x-www-form-urlencoded";
   }
 
-  /** A form with files, each field a part; the one for files comes with a note. */
+  /**
+   * Builds a multipart body with one part per field. The file field gets a short note as its file.
+   */
   private String parts(Values values) {
     return fields.stream()
             .map(
@@ -186,7 +190,9 @@ record PageForm(
         + "--\r\n";
   }
 
-  /** A key of the page gives way to the one of the values, whosever that is. */
+  /**
+   * The page's idempotency key is replaced by the one in the values, whichever tenant's that is.
+   */
   @Override
   public String body(Values values, Set<String> besides) {
     return withFiles
@@ -202,7 +208,9 @@ record PageForm(
         : value(field, values);
   }
 
-  /** A field that has the name of a value gets that, where it is not the one of the page. */
+  /**
+   * Returns the field's value, using the value of the same name if that differs from the page's.
+   */
   private String value(Map.Entry<String, String> field, Values values) {
     String name = field.getKey();
     String here = from.byName().get(name);
@@ -212,7 +220,10 @@ record PageForm(
         : there;
   }
 
-  /** Where an own value stands, or a field is named by one, the other value of that name. */
+  /**
+   * Replaces the tenant's own values, in field values or field names, with the other values of the
+   * same names.
+   */
   private String put(String text, Values values) {
     for (String name : from.byName().keySet()) {
       String own = from.byName().get(name);

@@ -21,9 +21,9 @@ import org.candour.web.WebApplication;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.WithoutSignIn;
 
-/** The routes of the pages, read from the classes that answer them. */
+/** Discovers the page routes from their controller classes. */
 final class Routes {
-  /** A parameter that says how it is written, as {@code {place: \\d{1,9}}} does. */
+  /** Matches a path parameter with a pattern, such as {@code {place: \\d{1,9}}}. */
   private static final Pattern SHAPE = Pattern.compile("\\{(\\w+):(?:[^{}]|\\{[^{}]*})*}");
 
   private static final Pattern CHOICE = Pattern.compile("\\{\\w+: *([a-z-]+(?:\\|[a-z-]+)+)}");
@@ -35,7 +35,7 @@ final class Routes {
     Application pages = new WebApplication();
     for (Class<?> type : pages.getClasses()) {
       if (type.isAnnotationPresent(Path.class)) {
-        for (Method method : type.getMethods()) { // those it inherits too
+        for (Method method : type.getMethods()) { // including inherited methods
           verb(method).forEach(verb -> all.addAll(routes(type, method, verb)));
         }
       }
@@ -44,10 +44,7 @@ final class Routes {
     return all;
   }
 
-  /**
-   * One for each of the words that the path takes, where it says them: they are routes of their
-   * own.
-   */
+  /** Returns a separate route for each literal alternative that the path lists. */
   private static List<Asked> routes(Class<?> type, Method method, String verb) {
     return spelled(join(path(type), path(method)))
         .map(
@@ -66,7 +63,7 @@ final class Routes {
         .toList();
   }
 
-  /** As {@code {form: chair|invite}} says two words. */
+  /** Expands alternatives: {@code {form: chair|invite}} gives two paths. */
   private static Stream<String> spelled(String template) {
     Matcher choice = CHOICE.matcher(template);
     return choice.find()
@@ -96,7 +93,7 @@ final class Routes {
     for (Class<?> part = type; part != null; part = part.getSuperclass()) {
       for (Field field : part.getDeclaredFields()) {
         if (template.startsWith("/p/") && field.getType() == Pages.class) {
-          names.add("kept"); // which every page of a partnership takes
+          names.add("kept"); // every partnership page accepts it
         }
         QueryParam asked = field.getAnnotation(QueryParam.class);
         if (asked != null) {

@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.candour.deploy.launch.FrontDoor;
 
 /**
- * Somebody who asks: by a bearer token at the interface, by the cookie of a session on the pages.
+ * A caller in the crawl, who uses a bearer token on the REST API and a session cookie on the pages.
  *
- * @param role what they are in their own partnership
- * @param token none when they have not signed in
- * @param session none when they have not signed in
+ * @param role their role in their own partnership
+ * @param token empty if not signed in
+ * @param session empty if not signed in
  */
 record Somebody(
     String role,
@@ -31,7 +31,7 @@ record Somebody(
         browser);
   }
 
-  /** Who asks by programs only. */
+  /** Creates a caller who uses only the REST API. */
   static Somebody atTheInterface(
       FrontDoor door, Browser browser, String role, FrontDoor.Person person) {
     return new Somebody(
@@ -42,7 +42,7 @@ record Somebody(
     return new Somebody("not signed in", Optional.empty(), Optional.empty(), door, browser);
   }
 
-  /** Who goes on with a page after their session has ended. */
+  /** Creates a caller who continues on a page after their session has expired. */
   static Somebody tooLate(FrontDoor door, Browser browser, FrontDoor.Person person) {
     Optional<String> session = Optional.of(told(() -> door.session(person)));
     Somebody late = new Somebody("too late", Optional.empty(), session, door, browser);
@@ -53,7 +53,7 @@ record Somebody(
     return late;
   }
 
-  /** A form of this browser with these fields, which are encoded already. */
+  /** Builds a form post from this browser with these already encoded fields. */
   Ask form(String path, String fields) {
     return new Ask(
         "a form",

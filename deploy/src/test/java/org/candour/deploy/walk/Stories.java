@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.deploy.walk.Belongings.Story;
 
-/** What is recorded in the two partnerships of the walk. */
+/** The setup scripts for the partnerships in the crawl. */
 final class Stories {
   private Stories() {}
 
@@ -62,7 +62,7 @@ final class Stories {
         "");
   }
 
-  /** Whose framework asks what the others do not. */
+  /** The third partnership, whose framework asks for things that the others do not. */
   static Story kent() {
     String happened =
         "'basis': 'report', 'happened': '" + Instant.now().minus(Duration.ofDays(2)) + "'";

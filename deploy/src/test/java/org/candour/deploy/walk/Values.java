@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is put into a request, by the name of its parameter or field. A name may be said for some
- * addresses and forms only, as {@code plan-meeting:step}: for what has {@code plan-meeting} in it.
+ * The values to put into requests, by parameter or field name. A name may be scoped: {@code
+ * plan-meeting:step} applies only to URLs and forms that contain {@code plan-meeting}.
  */
 record Values(Map<String, String> byName) {
   Values {
     byName = Map.copyOf(byName);
   }
 
-  /** There is no value for this name, so the walk cannot go there. */
+  /** Thrown when there is no value for a name, so that the endpoint cannot be crawled. */
   static final class NoFiller extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -29,7 +29,7 @@ record Values(Map<String, String> byName) {
     }
   }
 
-  /** Of several that are said for a place, the one that names most of it. */
+  /** Returns the value with the most specific matching scope. */
   String of(String where, String name) {
     return byName.keySet().stream()
         .filter(key -> key.endsWith(":" + name) && where.contains(before(key)))
@@ -51,7 +51,7 @@ record Values(Map<String, String> byName) {
     }
   }
 
-  /** The same with another value for one name, wherever it is asked. */
+  /** Returns a copy with another value for this name, in every scope. */
   Values with(String name, String value) {
     Map<String, String> all = new HashMap<>(byName);
     all.keySet().removeIf(k -> k.endsWith(":" + name));

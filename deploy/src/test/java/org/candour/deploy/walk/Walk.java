@@ -11,13 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * Everything that can be asked, asked with what belongs to another partnership: under the address
- * of one's own partnership, under the address of the other, and as a word in what is sent to one's
- * own.
+ * Calls every endpoint with another partnership's data: under the caller's own partnership's URL,
+ * under the other's URL, and as a value in a request to the caller's own.
  *
- * <p>What is another's has to be answered in the very words of what never was: the whole answer is
- * compared, status, headers and body. Where an own address is asked with another's word inside, the
- * answer is compared with the one to a word that nobody has.
+ * <p>The response for another tenant's record must be identical to that for a non-existent one, in
+ * status, headers and body. If a request to an own URL contains another tenant's value, the
+ * response is compared with that for a value that no tenant has.
  */
 final class Walk {
   private static final String SENTINEL = "zz-sentinel-zz";
@@ -45,12 +44,12 @@ final class Walk {
     this.names = names();
   }
 
-  /** How many words of the other partnership were used. */
+  /** Returns how many of the other partnership's values were used. */
   int foreignWords() {
     return foreign.size();
   }
 
-  /** Everything, as one person, who holds nothing in the other partnership. */
+  /** Crawls every endpoint as one user, who has no role in the other partnership. */
   void as(Somebody who, List<Asked> everything, List<Belongings> others) {
     Answers usual = new Answers(who);
     for (Asked asked : everything) {
@@ -71,7 +70,7 @@ final class Walk {
         .forEach(asked -> addresses(who, asked, other, usual));
   }
 
-  /** What somebody is answered where nothing is. */
+  /** The baseline responses that a user gets for things that do not exist. */
   private final class Answers {
     private final Answer ofInterface;
     private final Answer ofPages;
@@ -93,10 +92,10 @@ final class Walk {
     }
 
     /**
-     * What a form is answered that is sent to a case that never was: what was written comes back.
+     * Returns the response to a form posted to a non-existent case, which echoes what was written.
      */
     private Answer sent(Somebody who, Ask ask) {
-      // the form of a case takes no text as long as a policy, and no files
+      // a case form accepts neither text as long as a policy nor files
       String nowhere =
           ask.path().contains("/policy/")
               ? ask.path().replaceFirst("^/p/[^/]+", "/p/" + Kind.OWN.madeUp("a-partnership"))
@@ -125,7 +124,7 @@ final class Walk {
     }
   }
 
-  /** Another's address, and one's own with another's records in it. */
+  /** Tests the other tenant's URL, and the own URL with the other tenant's record ids. */
   private void addresses(Somebody who, Asked asked, Belongings other, Answers usual) {
     if (!asked.path().contains("partnership")) {
       return;
@@ -137,7 +136,8 @@ final class Walk {
       Values mixed = other.values().with("partnership", home.partnership());
       Ask inOurs = asked.with(mixed, other.values(), Set.of());
       Answer answer = findings.send(who, inOurs, hidden);
-      // whoever may not do it at all is told so, whichever record they name: one that never was too
+      // a user without the permission is refused whichever record they name, even a non-existent
+      // one
       boolean notTheirs = answer.status() == 403;
       if (!notTheirs && asked.path().stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
         usual.mustBeNothing(who, inOurs, answer);
@@ -147,7 +147,7 @@ final class Walk {
     }
   }
 
-  /** An own address with words of a framework in it that only the other has. */
+  /** Tests an own URL that contains framework ids that only the other tenant has. */
   private void compare(
       Somebody who, Asked asked, Answer answer, Ask sent, Values mixed, Belongings other) {
     Values never = mixed;
@@ -166,12 +166,12 @@ final class Walk {
     }
   }
 
-  /** A word of the other's, and beside it one that nobody has. */
+  /** A request with the other tenant's value, and one with a value that no tenant has. */
   private record Pair(Ask theirs, String word, Ask nobodys, String madeUp) {}
 
   /**
-   * Whether both are answered alike. Reading is written down once a minute, so a minute that ends
-   * between two questions shows in a list of readings: what is only read is asked once more.
+   * Checks that both requests get the same response. Access is logged once a minute, so a minute
+   * boundary between the two changes the access log; read-only requests are therefore retried once.
    */
   private void alike(Somebody who, Pair pair) {
     String against = against(who, pair);
@@ -191,7 +191,7 @@ final class Walk {
     return blank.timeless().equals(expected.timeless()) ? "" : blank.against(expected);
   }
 
-  /** An own address, with one of another's words in query or body. */
+  /** Tests an own URL with one of the other tenant's values in the query or body. */
   private void words(Somebody who, Asked asked, Belongings other) {
     for (String name : names) {
       if (isTried(asked, name) && takes(asked, name) && !Kind.makesKnown(asked.what(), name)) {
@@ -227,7 +227,7 @@ final class Walk {
     return isForeign(name, other) ? List.of(other.values().of(asked.what(), name)) : List.of();
   }
 
-  /** Its reference, a word of its texts and the name of one of its people. */
+  /** Returns search terms: the other tenant's case reference, a marker word and a person's name. */
   private List<String> searched(Belongings other) {
     return List.of(
         other.values().of("", "reference"),
@@ -235,7 +235,10 @@ final class Walk {
         other.marks().stream().filter(m -> m.contains(" ")).findFirst().orElseThrow());
   }
 
-  /** With a key of its own, or the second would be taken for the first sent again. */
+  /**
+   * Builds the request with a fresh idempotency key, or the second would be treated as a retry of
+   * the first.
+   */
   private Ask put(Asked asked, String name, String word) {
     Values own = home.values().with("Idempotency-Key", UUID.randomUUID().toString());
     return asked.query().contains(name)
@@ -248,7 +251,7 @@ final class Walk {
         || asked.sends().body(home.values().with(name, SENTINEL), Set.of(name)).contains(SENTINEL);
   }
 
-  /** A word of a framework is the other's only if one's own framework does not have it as well. */
+  /** A framework id is foreign only if the caller's own framework does not have it too. */
   private boolean isForeign(String name, Belongings other) {
     String word = other.values().byName().getOrDefault(name, "");
     return switch (Kind.of(name)) {

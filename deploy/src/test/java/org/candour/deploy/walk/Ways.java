@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The routes of the pages, found by the paths that lead to them. */
+/** Matches concrete paths to page routes. */
 final class Ways {
-  /** One route, with what its paths look like. */
+  /** A route and the pattern of its paths. */
   private record Way(Asked route, Pattern paths, int written) {
     static Way of(Asked route) {
       String written = route.template().replaceAll("\\{[^/]+}", "");
@@ -31,7 +31,7 @@ final class Ways {
     return all;
   }
 
-  /** The route of a path: of several, the one with most of it written out. */
+  /** Returns the route for a path. If several match, the one with the most literal text wins. */
   Optional<Asked> of(String method, String path) {
     return found.computeIfAbsent(
         method + " " + path,

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A weakness that is lived with on purpose: a line of {@code accepted-weaknesses.csv}.
+ * A deliberately accepted vulnerability: one line of {@code accepted-weaknesses.csv}.
  *
- * @param id the advisory's, or one of its other names
- * @param part the name of the part, without version
- * @param until the last day on which it holds
+ * @param id the advisory's id or one of its aliases
+ * @param part the component's name, without its version
+ * @param until the last day on which the acceptance applies
  */
 record Acceptance(String id, String part, LocalDate until, String reason) {
   static List<Acceptance> read(Path file) throws CannotAsk {
@@ -32,7 +32,7 @@ record Acceptance(String id, String part, LocalDate until, String reason) {
     return all;
   }
 
-  /** The reason is all that follows the third comma. */
+  /** Parses a line. The reason is everything after the third comma. */
   private static Acceptance line(Path file, int number, String line) throws CannotAsk {
     String[] said = line.split(",", 4);
     try {
@@ -41,7 +41,7 @@ record Acceptance(String id, String part, LocalDate until, String reason) {
             said[0].strip(), said[1].strip(), LocalDate.parse(said[2].strip()), said[3].strip());
       }
     } catch (DateTimeException none) {
-      // said below
+      // reported below
     }
     throw new CannotAsk(
         "Line %d of %s accepts nothing: write an id, a part, a date such as 2027-03-31, and why."

@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A weakness that is known, as OSV writes it (<a href="https://ossf.github.io/osv-schema/">the
- * schema</a>).
- */
+/** A vulnerability advisory in the <a href="https://ossf.github.io/osv-schema/">OSV format</a>. */
 record Advisory(
     String id,
     List<String> aliases,
@@ -21,7 +18,10 @@ record Advisory(
     List<Affected> affected) {
   private static final int LONG = 160;
 
-  /** Refuses what is none, with an {@link IllegalArgumentException} or a time that is none. */
+  /**
+   * Parses an advisory. Invalid input causes an {@link IllegalArgumentException} or a date parsing
+   * exception.
+   */
   static Advisory of(JsonNode json) {
     String id = plain(json.path("id").asText());
     if (id.isEmpty()) {
@@ -48,7 +48,7 @@ record Advisory(
     return !withdrawn && holds(part, part.version());
   }
 
-  /** The first later version that it does not mean any more. */
+  /** Returns the first later version that is not affected. */
   Optional<String> fixedIn(Part part) {
     return affected.stream()
         .filter(one -> one.names(part))
@@ -68,7 +68,7 @@ record Advisory(
     return words.length() <= LONG ? words : words.substring(0, LONG - 1) + "…";
   }
 
-  /** On one line, and without what would steer a terminal: strangers wrote it. */
+  /** Reduces the text to one line without terminal control characters, because it is untrusted. */
   private static String plain(String words) {
     return words.replaceAll("[\\p{Cntrl}\\p{Cf}\\s]+", " ").strip();
   }

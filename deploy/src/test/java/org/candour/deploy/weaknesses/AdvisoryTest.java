@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An advisory means a part")
+@DisplayName("An advisory affects a component")
 class AdvisoryTest {
   private static final String NAME = "org.example:lib";
 

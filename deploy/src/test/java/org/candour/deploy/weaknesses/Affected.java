@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** One package that an advisory names, with the versions it means: listed, in ranges, or both. */
+/** A package named by an advisory, with its affected versions as a list, as ranges or both. */
 record Affected(Ecosystem ecosystem, String name, Set<String> versions, List<Range> ranges) {
-  /** Nothing where it is a package of neither Maven nor npm. */
+  /** Parses the package, or returns empty if it is from neither Maven nor npm. */
   static Optional<Affected> of(JsonNode affected) {
     JsonNode named = affected.path("package");
     return Ecosystem.named(named.path("ecosystem").asText())
@@ -22,7 +22,7 @@ record Affected(Ecosystem ecosystem, String name, Set<String> versions, List<Ran
     affected.path("versions").forEach(version -> versions.add(version.asText()));
     List<Range> ranges = new ArrayList<>();
     for (JsonNode range : affected.path("ranges")) {
-      // The third kind, GIT, counts in commits, and no part is known by its commit.
+      // The third range type, GIT, uses commits, and no component is identified by a commit.
       if (!range.path("type").asText().equals("GIT")) {
         ranges.add(Range.of(range));
       }

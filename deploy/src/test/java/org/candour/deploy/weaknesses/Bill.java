@@ -13,11 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The list of parts, a CycloneDX file, read by the package address (purl) of each.
+ * The software bill of materials (SBOM): a CycloneDX file, read by each component's package URL
+ * (purl).
  *
- * @param listed how many parts stand in the list
+ * @param listed the number of components listed
  * @param foreign how many of them come from neither Maven nor npm
- * @param parts the others, under every name that an advisory may use
+ * @param parts the other components, under every name that an advisory may use
  */
 record Bill(int listed, int foreign, List<Part> parts) {
   private static final Pattern PURL =
@@ -47,7 +48,10 @@ record Bill(int listed, int foreign, List<Part> parts) {
     return new Bill(components.size(), foreign, parts);
   }
 
-  /** A webjar goes by two names: Maven's, and that of the npm package it was made of. */
+  /**
+   * Returns the names of a component. A WebJar has two: its Maven name and that of the npm package
+   * it was built from.
+   */
   static List<Part> named(String purl) {
     Matcher found = PURL.matcher(purl);
     if (!found.matches()) {
@@ -67,7 +71,7 @@ record Bill(int listed, int foreign, List<Part> parts) {
     return new Part(Ecosystem.NPM, name, version, "");
   }
 
-  /** {@code scope__name} is how a webjar writes {@code @scope/name}. */
+  /** A WebJar writes {@code @scope/name} as {@code scope__name}. */
   private static String scoped(String name) {
     int end = name.indexOf("__");
     return end < 1 ? name : "@" + name.substring(0, end) + "/" + name.substring(end + 2);

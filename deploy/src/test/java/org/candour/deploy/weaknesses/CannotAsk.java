@@ -1,6 +1,6 @@
 package org.candour.deploy.weaknesses;
 
-/** Why nothing could be asked, and what to do, in words for whoever ran the command. */
+/** Thrown when the scan cannot run. The message tells the user why and what to do. */
 final class CannotAsk extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.semver4j.Semver;
 
-/** Where parts come from; each compares versions by its own rules. */
+/** A package ecosystem. Each compares versions by its own rules. */
 enum Ecosystem {
   MAVEN("Maven") {
     @Override
@@ -27,13 +27,19 @@ enum Ecosystem {
     this.title = title;
   }
 
-  /** As OSV names it. What follows a colon is a repository, and the same rules hold there. */
+  /**
+   * Looks up an ecosystem by its OSV name. A suffix after a colon names a repository, where the
+   * same rules apply.
+   */
   static Optional<Ecosystem> named(String name) {
     return Arrays.stream(values())
         .filter(one -> name.equals(one.title) || name.startsWith(one.title + ":"))
         .findFirst();
   }
 
-  /** Refuses a version that is none, with an {@link IllegalArgumentException}. */
+  /**
+   * Returns the version order, which throws {@link IllegalArgumentException} for an invalid
+   * version.
+   */
   abstract Comparator<String> order();
 }

@@ -19,14 +19,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * A feed of advisories: a folder of JSON files, a zip of them, or the address of such a zip. It is
- * read as it comes, entry by entry, and nothing of it is written anywhere.
+ * Reads a feed of advisories: a directory of JSON files, a ZIP of them, or the URL of such a ZIP.
+ * It is streamed entry by entry, and nothing is written to disk.
  *
- * @param one the most bytes an advisory may have; a longer one is handed over as nothing
- * @param all the most bytes of all of them, unpacked; a longer feed is refused
+ * @param one the maximum size of an advisory in bytes; a larger one is passed on as empty
+ * @param all the maximum total uncompressed size in bytes; a larger feed is refused
  */
 record Feed(long one, long all) {
-  /** What OSV publishes: some 100,000 entries for Maven and npm together, most of a few kB. */
+  /**
+   * Limits that suit OSV's feeds: about 100,000 entries for Maven and npm together, mostly of a few
+   * kB.
+   */
   static final Feed LIMITS = new Feed(8L << 20, 6L << 30);
 
   private static final Set<String> THIS_COMPUTER = Set.of("localhost", "127.0.0.1", "[::1]");
@@ -34,7 +37,7 @@ record Feed(long one, long all) {
   private static final String WHAT_TO_DO =
       " Name a folder of OSV files, a zip of them, or the https address of such a zip.";
 
-  /** What an entry costs beside its bytes, so that a feed of empty ones ends too. */
+  /** The overhead charged per entry, so that a feed of empty entries also reaches the limit. */
   private static final int ENTRY = 512;
 
   void each(String where, Consumer<Optional<byte[]>> reader) throws CannotAsk {
@@ -99,7 +102,7 @@ record Feed(long one, long all) {
     for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
       byte[] read = entries.readNBytes(Math.toIntExact(one + 1));
       left -= read.length + ENTRY;
-      // The rest of a long one is unpacked too, only to get past it, so it counts as well.
+      // The rest of an oversized entry has to be decompressed to skip it, so it counts too.
       byte[] rest = read;
       while (rest.length > 0 && read.length > one && left >= 0) {
         rest = entries.readNBytes(1 << 16);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A feed is read as it comes")
+@DisplayName("A feed is streamed")
 class FeedTest {
   private static final String LONG = "x".repeat(5000);
 

@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds the parts, is handed one advisory after the other, and keeps what is known. */
+/**
+ * Matches each advisory it is given against the components and collects the vulnerabilities found.
+ */
 final class Inquiry implements Consumer<Optional<byte[]>> {
   private final ObjectMapper json = new ObjectMapper();
   private final Map<String, List<Part>> parts;
@@ -67,7 +69,7 @@ final class Inquiry implements Consumer<Optional<byte[]>> {
     return newest;
   }
 
-  /** How many documents were too long, or are no advisory. */
+  /** Returns how many documents were too large or were not advisories. */
   int unread() {
     return unread;
   }

@@ -11,8 +11,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The libraries inside the server's jar, which the list of parts does not name. A library tells by
- * the {@code pom.properties} that Maven leaves in it; one without is counted.
+ * The libraries nested in the server's JAR, which the SBOM does not list. A library is identified
+ * by its Maven {@code pom.properties}; those without one are only counted.
  */
 record Inside(List<Part> parts, int silent) {
   static final Inside NOTHING = new Inside(List.of(), 0);
@@ -38,7 +38,7 @@ record Inside(List<Part> parts, int silent) {
 
   private static List<Part> library(InputStream server, String inside) throws IOException {
     List<Part> found = new ArrayList<>();
-    ZipInputStream library = new ZipInputStream(server); // closed with the server
+    ZipInputStream library = new ZipInputStream(server); // closed with the outer stream
     for (ZipEntry entry = library.getNextEntry(); entry != null; entry = library.getNextEntry()) {
       if (entry.getName().matches(NAMES)) {
         Properties said = new Properties();

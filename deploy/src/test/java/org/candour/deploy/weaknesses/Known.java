@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A weakness that is known against a part, and its line. */
+/** A known vulnerability of a component, and its line in the report. */
 record Known(Part part, Advisory advisory, Optional<String> fixedIn) {
   static final ZoneId HERE = ZoneId.of("Europe/London");
   static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.UK);

@@ -1,9 +1,9 @@
 package org.candour.deploy.weaknesses;
 
 /**
- * A library under the name that an advisory knows it by.
+ * A library, under the name that advisories use for it.
  *
- * @param inside the jar that holds it, or nothing where it is shipped as a file of its own
+ * @param inside the JAR that contains it, or empty if it is shipped as a separate file
  */
 record Part(Ecosystem ecosystem, String name, String version, String inside) {
   String words() {

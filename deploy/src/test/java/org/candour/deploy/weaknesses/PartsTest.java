@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A part is known by the names that advisories use")
+@DisplayName("A component is identified by the names that advisories use")
 class PartsTest {
   @Test
   void one_of_Maven_by_group_and_artifact() {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** From which version on a weakness is there, and from which on it is not: OSV's events. */
+/** An affected version range, as OSV events that say where a vulnerability starts and ends. */
 record Range(List<Event> events) {
-  /** In the order in which events of one version happen. */
+  /** The event types, in the order in which they apply to the same version. */
   enum Kind {
     FIXED,
     INTRODUCED,
@@ -18,7 +18,7 @@ record Range(List<Event> events) {
   }
 
   record Event(Kind kind, String version) {
-    /** "0" stands for the beginning, before any version there is. */
+    /** "0" means before any version. */
     boolean isTheBeginning() {
       return kind == Kind.INTRODUCED && version.equals("0");
     }

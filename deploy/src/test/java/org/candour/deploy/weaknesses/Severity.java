@@ -4,13 +4,13 @@ import java.time.LocalDate;
 import java.util.Locale;
 
 /**
- * How bad, worst first, and within how many days it is to be mended: the rule in
+ * The severity of a vulnerability, worst first, with the days allowed to fix it under
  * docs/dependencies.md.
  */
 enum Severity {
   CRITICAL("Critical", 7),
   HIGH("High", 7),
-  /** Nobody said, so it is taken for high. */
+  /** Unrated, which is treated as high. */
   UNSAID("Severity not given", 7),
   MODERATE("Moderate", 30),
   LOW("Low", 30);

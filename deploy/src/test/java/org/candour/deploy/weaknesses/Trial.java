@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** The command beside invented parts and an invented feed, on 1 March 2026. */
+/**
+ * Test fixture: runs the command with fictional components and a fictional feed, on 1 March 2026.
+ */
 record Trial(Path deploy, Path feed) {
   static final LocalDate TODAY = LocalDate.of(2026, 3, 1);
   static final String HEADING = "id,part,until,reason\n";
 
-  /** How it ended and what it printed. */
+  /** The command's exit code and output. */
   record Said(int end, String words) {
     List<String> lines() {
       return words.lines().toList();
@@ -48,7 +50,7 @@ record Trial(Path deploy, Path feed) {
     return write(feed.resolve(name), document);
   }
 
-  /** An advisory about all versions before one, of a package of Maven. */
+  /** Adds an advisory for all versions of a Maven package before the fixed one. */
   Trial advisory(String id, String severity, String name, String fixed) {
     String package_ = affected("Maven", name, range("{'introduced': '0'}, {'fixed': '%s'}", fixed));
     return feed(id + ".json", advisory(id, severity, package_));
@@ -75,7 +77,7 @@ record Trial(Path deploy, Path feed) {
     }
   }
 
-  /** A zip of name, text, name, text and so on. */
+  /** Writes a ZIP from alternating names and texts. */
   static void zip(OutputStream out, String... namesAndTexts) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(out)) {
       for (int i = 0; i < namesAndTexts.length; i += 2) {
@@ -85,7 +87,7 @@ record Trial(Path deploy, Path feed) {
     }
   }
 
-  /** Published on 20 February 2026, changed on 27 February 2026. */
+  /** Builds an advisory published on 20 February 2026 and modified on 27 February 2026. */
   static String advisory(String id, String severity, String... affected) {
     return json(
         """

@@ -11,8 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The command {@code deploy/weaknesses}. It ends with 0 when nothing is known that is not accepted,
- * 1 when something is, 2 when it could not ask.
+ * The {@code deploy/weaknesses} command, which scans dependencies for known vulnerabilities. It
+ * exits with 0 if there are none other than accepted ones, 1 if there are, and 2 if the scan could
+ * not run.
  */
 public final class Weaknesses {
   private static final List<String> OSV =
@@ -28,9 +29,9 @@ public final class Weaknesses {
   private final PrintStream out;
 
   /**
-   * Asks about what was built in a folder {@code deploy}.
+   * Creates a scan of what was built in a {@code deploy} directory.
    *
-   * @param today the day by which dates are past, in London
+   * @param today the current date in London, against which deadlines are checked
    */
   Weaknesses(Path deploy, LocalDate today, Feed limits, PrintStream out) {
     this.deploy = deploy;
@@ -39,10 +40,11 @@ public final class Weaknesses {
     this.out = out;
   }
 
-  /** Run at the top of the tree; each argument is a feed, and without any they are OSV's. */
+  /** Runs from the repository root. Each argument is a feed; the default is OSV's feeds. */
   public static void main(String[] feeds) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    // Whatever else happens is no answer either: 1 would say that something is known.
+    // Any other failure also means that the scan did not run: exit code 1 would report a
+    // vulnerability.
     Thread.currentThread()
         .setUncaughtExceptionHandler((thread, fault) -> end(out, "The command failed: " + fault));
     CompletableFuture.delayedExecutor(1, TimeUnit.HOURS)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The command says what is known against the parts")
+@DisplayName("The command reports known vulnerabilities of the components")
 class WeaknessesTest {
   private static final String LIB = "org.a:lib";
 

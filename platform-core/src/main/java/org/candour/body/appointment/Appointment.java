@@ -7,13 +7,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * A person holds something for an agency over a span of days.
+ * A person's appointment to a post, seat or other role on behalf of an agency, over a date range.
  *
- * @param agency the agency they act for in it
+ * @param agency the agency the person represents in this appointment
  * @param from the first day
- * @param until the last day, still held on it; empty while it runs on
- * @param left the moment on the last day from which it gives them nothing more, where it was ended
- *     at once; who was there earlier that day held it
+ * @param until the last day, inclusive; empty if open-ended
+ * @param left for an appointment ended with immediate effect, the instant on the last day from
+ *     which it grants nothing; it still counts for the earlier part of that day
  */
 public record Appointment(
     PersonId person,
@@ -23,28 +23,30 @@ public record Appointment(
     Optional<LocalDate> until,
     Optional<Instant> left) {
 
-  /** One that runs to the end of its last day. */
+  /** Creates an appointment that runs to the end of its last day. */
   public Appointment(
       PersonId person, String agency, Holding holding, LocalDate from, Optional<LocalDate> until) {
     this(person, agency, holding, from, until, Optional.empty());
   }
 
-  /** Whether it is held on this day, be it on a part of it. */
+  /** Returns whether the appointment is held for at least part of the given day. */
   public boolean on(LocalDate day) {
     return !day.isBefore(from) && until.map(last -> !day.isAfter(last)).orElse(true);
   }
 
-  /** Whether it is held on this day and still at the day's end: if not, another may follow then. */
+  /**
+   * Returns whether the appointment is still held at the end of the given day. If not, another may
+   * follow it on that day.
+   */
   public boolean throughout(LocalDate day) {
     return on(day) && !(left.isPresent() && until.filter(day::equals).isPresent());
   }
 
-  /** Whether it is held at this moment. */
   public boolean at(Instant moment) {
     return on(Civil.dayOf(moment)) && left.map(moment::isBefore).orElse(true);
   }
 
-  /** The same with this last day. */
+  /** Returns a copy with the given last day and end instant. */
   public Appointment ending(Optional<LocalDate> last, Optional<Instant> moment) {
     return new Appointment(person, agency, holding, from, last, moment);
   }

@@ -15,11 +15,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.jspecify.annotations.Nullable;
 
-/** Who held what, at each date. */
+/** A partnership's appointment history, queryable by date. */
 public final class Appointments {
   private final List<Appointment> all;
 
-  // Every step of every case asks who holds what, and a partnership has hundreds of appointments.
+  // Indexed because every step of every case looks up appointments, and a partnership has hundreds.
   private final Map<PersonId, List<Appointment>> byPerson;
   private final Map<Holding, List<Appointment>> byHolding;
   private final List<Appointment> left;
@@ -35,12 +35,12 @@ public final class Appointments {
     return all;
   }
 
-  /** What a person holds on a day. */
+  /** Returns the person's appointments on a day. */
   public List<Appointment> heldBy(PersonId person, LocalDate day) {
     return held(byPerson.get(person), day);
   }
 
-  /** The appointments to exactly this on a day. */
+  /** Returns the appointments to exactly this holding on a day. */
   public List<Appointment> to(Holding holding, LocalDate day) {
     return held(byHolding.get(holding), day);
   }
@@ -54,22 +54,21 @@ public final class Appointments {
     return Collections.unmodifiableList(held);
   }
 
-  /** Who holds a post on a day. */
+  /** Returns the holders of a post on a day. */
   public List<PersonId> holdersOf(String post, LocalDate day) {
     return holding(new HoldsPost(post), day);
   }
 
-  /** Who was given exactly this on a day. */
+  /** Returns the people appointed to exactly this holding on a day. */
   public List<PersonId> holding(Holding holding, LocalDate day) {
     return to(holding, day).stream().map(Appointment::person).distinct().toList();
   }
 
-  /** Whether somebody holds this post for this agency on a day. */
+  /** Returns whether the post has a holder for the given agency on a day. */
   public boolean has(String post, String agency, LocalDate day) {
     return to(new HoldsPost(post), day).stream().anyMatch(a -> a.agency().equals(agency));
   }
 
-  /** The posts a person holds on a day. */
   public Set<String> postsOf(PersonId person, LocalDate day) {
     Set<String> posts = new HashSet<>();
     for (Appointment one : heldBy(person, day)) {
@@ -80,7 +79,7 @@ public final class Appointments {
     return Collections.unmodifiableSet(posts);
   }
 
-  /** The agencies a person acts for on a day. */
+  /** Returns the agencies a person represents on a day. */
   public Set<String> agenciesOf(PersonId person, LocalDate day) {
     Set<String> agencies = new HashSet<>();
     heldBy(person, day).forEach(one -> agencies.add(one.agency()));
@@ -88,8 +87,8 @@ public final class Appointments {
   }
 
   /**
-   * The same without what had been left by this moment, though it counts for the day: what somebody
-   * may do goes by this.
+   * Returns the appointments without those that ended earlier on the same day as the given instant.
+   * Permission checks use this view.
    */
   public Appointments at(Instant moment) {
     LocalDate day = Civil.dayOf(moment);
@@ -99,7 +98,7 @@ public final class Appointments {
         : new Appointments(all.stream().filter(gone.negate()).toList());
   }
 
-  /** The same without what one person holds by this very appointment. */
+  /** Returns a copy without the given appointment. */
   public Appointments without(Appointment one) {
     return new Appointments(all.stream().filter(a -> !a.equals(one)).toList());
   }

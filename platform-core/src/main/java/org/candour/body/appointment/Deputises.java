@@ -1,4 +1,4 @@
 package org.candour.body.appointment;
 
-/** Is the named deputy for a seat: may take it where the seat allows a deputy. */
+/** Appointment as the named deputy for a seat, who may take it if the seat allows deputies. */
 public record Deputises(String body, String seat) implements Holding {}

@@ -1,4 +1,4 @@
 package org.candour.body.appointment;
 
-/** Holds a post, and with it every seat the post carries. */
+/** Appointment to a post, and so to every seat that the post carries. */
 public record HoldsPost(String post) implements Holding {}

@@ -1,4 +1,4 @@
 package org.candour.body.appointment;
 
-/** Is the named member for a seat. */
+/** Appointment as the named member for a seat. */
 public record HoldsSeat(String body, String seat) implements Holding {}

@@ -1,4 +1,4 @@
 package org.candour.body.appointment;
 
-/** Works for an agency. It gives no seat. */
+/** Membership of an agency's staff. It gives no seat. */
 public record WorksFor(String agency) implements Holding {}

@@ -1,4 +1,4 @@
-/** Who holds which post or seat, for whom, and from when to when. */
+/** Appointments: who holds which post or seat, for which agency and over which dates. */
 @NullMarked
 package org.candour.body.appointment;
 

@@ -12,9 +12,10 @@ import org.candour.time.Reckoning;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Within a time of each occasion. Once it is done it is kept, however late.
+ * Requires an occurrence within a time limit after each occasion. Once done, the requirement counts
+ * as met, however late.
  *
- * @param name what the occasion is called
+ * @param name the display name of the occasion
  */
 public record AfterOccasion(String occasion, String name, Limit limit) implements Frequency {
   @Override

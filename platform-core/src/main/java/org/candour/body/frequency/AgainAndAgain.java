@@ -11,7 +11,9 @@ import org.candour.time.Recurrence;
 import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
-/** Again and again, counted from the day on which it was first asked for. */
+/**
+ * Requires an occurrence at a fixed interval, counted from the day the requirement first applied.
+ */
 public record AgainAndAgain(Recurrence recurrence) implements Frequency {
   @Override
   public List<Expected> on(LocalDate day, Occurrences diary, WorkingCalendar calendar) {
@@ -19,9 +21,9 @@ public record AgainAndAgain(Recurrence recurrence) implements Frequency {
   }
 
   /**
-   * How the rounds stand.
+   * Returns the status of each interval.
    *
-   * @param until the last day on which a round could be missed
+   * @param until the last day on which an interval could be missed
    */
   static List<Expected> rounds(
       Recurrence recurrence,

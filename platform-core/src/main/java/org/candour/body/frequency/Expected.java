@@ -4,34 +4,34 @@ import java.time.LocalDate;
 import org.candour.time.Civil;
 
 /**
- * One time that something is asked for, and how it stands.
+ * One required occurrence of a recurring meeting or duty, with its status.
  *
- * @param by the last day it is in time
- * @param says the whole in words, with how it was reckoned
+ * @param by the last day on which it is on time
+ * @param says the full explanation, including how the date was calculated
  */
 public record Expected(State state, LocalDate by, String says) {
-  /** How it stands. */
+  /** The status of a required occurrence. */
   public enum State {
-    /** It was done. */
+    /** Done. */
     KEPT,
-    /** It is set for a day in time. */
+    /** Scheduled for a day within the deadline. */
     SET,
-    /** It is still to come, and nothing is set. */
+    /** Not yet due and not scheduled. */
     OPEN,
-    /** Its day has passed, and it is still owed. */
+    /** Past its deadline and still required. */
     OVERDUE,
-    /** Its time has passed for good. */
+    /** Past its deadline and can no longer be made up. */
     MISSED,
-    /** It was not done when it usually is. Nothing follows. */
+    /** Not done at the usual time. This has no consequences. */
     UNUSUAL
   }
 
-  /** Whether somebody has still to see to it. */
+  /** Returns whether action is still required. */
   public boolean open() {
     return state == State.OPEN || state == State.OVERDUE;
   }
 
-  /** One that is not done yet: overdue, set, or still to be seen to. */
+  /** Creates an occurrence that is not yet done: overdue, scheduled or open. */
   static Expected pending(LocalDate by, LocalDate today, boolean set, String says) {
     State state = by.isBefore(today) ? State.OVERDUE : set ? State.SET : State.OPEN;
     return new Expected(

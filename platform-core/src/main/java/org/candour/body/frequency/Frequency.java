@@ -5,18 +5,18 @@ import java.util.List;
 import org.candour.time.WorkingCalendar;
 
 /**
- * How often a thing is asked for outside any one review: meetings of a body, and duties that come
- * round. Days are days of London.
+ * How often something is required outside any single review, such as a body's meetings or a
+ * recurring duty. Dates are in London time.
  */
 public sealed interface Frequency
     permits InEach, InAny, InMonths, AgainAndAgain, WhileLive, AfterOccasion {
   /**
-   * What is kept, set, still to come, overdue or missed on a day, oldest first.
+   * Returns the required occurrences and their status as of a day, oldest first.
    *
-   * @param diary what was done and set; what lies after the day is set
+   * @param diary the actual occurrences; those after the day count as scheduled
    */
   List<Expected> on(LocalDate day, Occurrences diary, WorkingCalendar calendar);
 
-  /** How often, in words: "at least 4 times in each year". */
+  /** Describes the frequency, such as "at least 4 times in each year". */
   String words();
 }

@@ -9,8 +9,8 @@ import org.candour.time.On;
 import org.candour.time.WorkingCalendar;
 
 /**
- * At least so many in any period of this length, wherever it begins: the next is due before the
- * last so many reach further back than that.
+ * Requires a minimum number of occurrences in any rolling period of the given length. The next is
+ * due before the oldest of the required number drops out of the window.
  */
 public record InAny(int atLeast, Limit period) implements Frequency {
   @Override

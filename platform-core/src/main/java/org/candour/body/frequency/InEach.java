@@ -9,10 +9,10 @@ import org.candour.time.Cycle;
 import org.candour.time.WorkingCalendar;
 
 /**
- * At least so many in each period of the calendar. A period that had begun before it was first
- * asked for is never counted as missed.
+ * Requires a minimum number of occurrences in each calendar period. A period that began before the
+ * requirement first applied is never counted as missed.
  *
- * @param called what one period is called: "year"
+ * @param called the name of the period, such as "year"
  */
 public record InEach(int atLeast, Cycle cycle, String called) implements Frequency {
   @Override

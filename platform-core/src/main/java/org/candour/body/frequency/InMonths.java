@@ -14,9 +14,10 @@ import org.candour.rule.Sentence;
 import org.candour.time.WorkingCalendar;
 
 /**
- * In each of these months of the year.
+ * Requires an occurrence in each of the given months of the year.
  *
- * @param usually whether another month will do: one that is passed over is then only worth knowing
+ * @param usually whether another month is acceptable, so that a skipped month is reported for
+ *     information only
  */
 public record InMonths(Set<Month> months, boolean usually) implements Frequency {
   public InMonths {
@@ -48,7 +49,9 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
         : new Expected(State.MISSED, month.atEndOfMonth(), "Missed: " + says + ".");
   }
 
-  /** The first named month, this one or a later, in which it has not been done yet. */
+  /**
+   * Returns the first listed month, from the current one onwards, that has no completed occurrence.
+   */
   private Expected next(LocalDate day, Occurrences diary) {
     YearMonth month = YearMonth.from(day);
     while (!months.contains(month.getMonth()) || !none(month, diary.done(day))) {

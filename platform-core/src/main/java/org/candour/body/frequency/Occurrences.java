@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What was done and set of one thing that is asked for again and again.
+ * The completed and scheduled occurrences of one recurring meeting or duty.
  *
- * @param since the first day on which it was asked for
- * @param times when it was done or is set to be
- * @param occasions what happened that asks for it
- * @param live when reviews were live
- * @param words what it is called
+ * @param since the first day on which it was required
+ * @param times the completed and scheduled dates
+ * @param occasions the events that triggered the requirement
+ * @param live the periods in which reviews were live
+ * @param words the nouns and verb used in messages
  */
 public record Occurrences(
     LocalDate since, List<Time> times, List<Occurrence> occasions, List<Live> live, Words words) {
@@ -25,12 +25,12 @@ public record Occurrences(
   }
 
   /**
-   * One time it was done or is set to be.
+   * A completed or scheduled occurrence.
    *
-   * @param about the occurrence it answers; empty: any
+   * @param about the occasion it responds to; empty means any
    */
   public record Time(LocalDate day, Optional<String> about) {
-    /** One that answers whatever asks for it. */
+    /** Creates an occurrence that satisfies any occasion. */
     public static Time on(LocalDate day) {
       return new Time(day, Optional.empty());
     }
@@ -41,18 +41,18 @@ public record Occurrences(
   }
 
   /**
-   * An occasion came up.
+   * An event that triggers the requirement.
    *
-   * @param occasion its id in the framework
-   * @param about which one, in words without a name: the reference of a case, a course
+   * @param occasion the occasion's id in the framework
+   * @param about identifies the event without naming a person, such as a case reference or a course
    */
   public record Occurrence(String occasion, LocalDate day, String about) {}
 
   /**
-   * A review was live.
+   * A period in which a review was live.
    *
-   * @param review the id of its type
-   * @param until the day it ended; empty while it goes on
+   * @param review the review type id
+   * @param until the end date; empty while the review continues
    */
   public record Live(String review, LocalDate from, Optional<LocalDate> until) {
     boolean touches(Live next) {
@@ -67,12 +67,13 @@ public record Occurrences(
     }
   }
 
-  /** What it is called: one meeting, several meetings, held. */
+  /**
+   * The singular noun, plural noun and verb used in messages, such as "meeting", "meetings" and
+   * "held".
+   */
   public record Words(String one, String many, String done) {
-    /** Of meetings. */
     public static final Words MEETINGS = new Words("meeting", "meetings", "held");
 
-    /** Of a duty. */
     public static final Words DUTY = new Words("time", "times", "done");
 
     String count(int number) {
@@ -80,17 +81,17 @@ public record Occurrences(
     }
   }
 
-  /** The days it was done, up to and with this one. */
+  /** Returns the completed dates, up to and including today. */
   List<LocalDate> done(LocalDate today) {
     return days().filter(day -> !day.isAfter(today)).toList();
   }
 
-  /** The days it is set for. */
+  /** Returns the scheduled dates, after today. */
   List<LocalDate> set(LocalDate today) {
     return days().filter(day -> day.isAfter(today)).toList();
   }
 
-  /** Whether it is set for a day after today and not after this. */
+  /** Returns whether an occurrence is scheduled after today and no later than {@code last}. */
   boolean setBy(LocalDate last, LocalDate today) {
     return set(today).stream().anyMatch(day -> !day.isAfter(last));
   }
@@ -99,7 +100,7 @@ public record Occurrences(
     return times.stream().map(Time::day);
   }
 
-  /** When at least one review of this type was live: several at once are one time. */
+  /** Returns the periods in which at least one review of the type was live, merging overlaps. */
   List<Live> spells(String review) {
     List<Live> spells = new ArrayList<>();
     live.stream()

@@ -6,10 +6,10 @@ import org.candour.time.Recurrence;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Again and again while at least one review of a type is live, counted from when the first of them
- * began. While none is, nothing is asked.
+ * Requires an occurrence at a fixed interval while at least one review of a type is live, counted
+ * from the start of the first. Nothing is required while none is live.
  *
- * @param name what the type is called
+ * @param name the display name of the review type
  */
 public record WhileLive(String review, String name, Recurrence recurrence) implements Frequency {
   @Override

@@ -1,4 +1,4 @@
-/** How often something comes round, and which occasions that expects. */
+/** Frequency rules for recurring meetings and duties, and the occurrences they require. */
 @NullMarked
 package org.candour.body.frequency;
 

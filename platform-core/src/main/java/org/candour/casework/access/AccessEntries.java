@@ -27,14 +27,14 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.candour.wording.NameOrder;
 
-/** Who may open a case: what is said about it, and how it stands. */
+/** Appends access-related entries to a case journal and builds the view of who has access. */
 record AccessEntries(CaseEntries cases) {
 
   private Change change() {
     return cases.change();
   }
 
-  /** What came of it: whether the case still opens for whoever said it. */
+  /** The result of an access command, including whether the caller still has access to the case. */
   record Said(CaseRow row, boolean open) {}
 
   Said say(Request.Opened opened, Command.OnAccess command) {
@@ -44,7 +44,7 @@ record AccessEntries(CaseEntries cases) {
   }
 
   private CaseEntries.Grown append(Request.Opened opened, Happening said) {
-    // with the last member that is needed the body has said it
+    // the agreement of the last required member also records the body's decision
     return Optional.of(said)
         .filter(Happening.AnswerAgreed.class::isInstance)
         .flatMap(agreed -> ((Happening.AnswerAgreed) agreed).said())
@@ -88,8 +88,8 @@ record AccessEntries(CaseEntries cases) {
   }
 
   /**
-   * A request is written where there is such a case, where it does not open for them already and
-   * where no request of theirs waits. Whether it was is told to nobody.
+   * Records an access request if the case exists, the user has no access yet and they have no
+   * pending request. The caller is not told whether it was recorded.
    */
   void ask(String reference, String reason) {
     PersonId person = change().person();
@@ -105,8 +105,8 @@ record AccessEntries(CaseEntries cases) {
   }
 
   /**
-   * For those who answer requests, or may declare conflicts of interest about others; and for the
-   * contact of an agency, as far as it is about that agency.
+   * Builds the view for users who decide access requests or may declare conflicts of interest for
+   * others. An agency's contact sees only the part about that agency.
    */
   Optional<AccessView> view(Request.Opened opened) {
     PersonId person = change().person();

@@ -15,22 +15,22 @@ import org.candour.casework.request.Undone;
 import org.candour.casework.store.ReadKind;
 import org.candour.rule.Reason;
 
-/** Who may open a case, and what is said about that. Only a view shows anything of the case. */
+/** Views and changes who has access to a case. Only the view discloses case content. */
 public record AccessService(CommandRunner runner, QueryRunner queries) {
 
-  /** A request was taken. It says nothing of whether there is such a case. */
+  /** Acknowledges an access request without revealing whether the case exists. */
   public record Asked() {}
 
   /**
-   * Something was said about who may open a case.
+   * The result of an access command.
    *
-   * @param open whether it still opens for whoever said it
+   * @param open whether the caller still has access to the case
    */
   public record Said(String reference, boolean open) {}
 
   /**
-   * Who may open a case; empty for those who neither answer requests nor may declare conflicts of
-   * interest about others.
+   * Returns who has access to a case. Empty for users who can neither decide requests nor declare
+   * conflicts of interest for others.
    */
   public Optional<AccessView> view(Who who, String reference) {
     return queries.ofCase(
@@ -41,8 +41,8 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * Every agency with who may be its contact in a case, for the business unit, which sets it; none
-   * for others. It shows nothing of the case but that.
+   * Returns every agency with its possible contacts for a case, and no other case content. Empty
+   * unless the caller is in the business unit, which sets the contacts.
    */
   public List<AccessView.AgencyAnswers> contacts(Who who, String reference) {
     return queries
@@ -57,7 +57,10 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** Asks to open the case of a reference, by the same words whether or not there is one. */
+  /**
+   * Requests access to a case by reference. The response is the same whether or not the case
+   * exists.
+   */
   public Outcome<Asked> ask(Who who, String reference, String reason, Terms terms) {
     if (reason.isBlank()) {
       return queries.read(who, Request::caller).isEmpty()
@@ -70,14 +73,14 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
         terms,
         Optional.empty(),
         change -> {
-          // only what was asked now may be refused, or a refusal would tell that there is a case
+          // ignore the caller's options, or a refusal would reveal that the case exists
           entries(new Change(change.request(), Terms.now())).ask(reference.strip(), reason);
           return new CommandRunner.Written<>(new Asked(), reference.strip());
         },
         where -> new Outcome.Done<>(new Asked()));
   }
 
-  /** Says something about who may open a case. */
+  /** Executes an access command on a case. */
   public Outcome<Said> on(Who who, String reference, Command.OnAccess command, Terms terms) {
     return runner.write(
         who,
@@ -101,7 +104,10 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
     return new AccessEntries(new CaseEntries(change));
   }
 
-  /** Whether a case opens for somebody. Nothing of it is shown, so nothing is recorded. */
+  /**
+   * Returns whether the user has access to a case. Nothing is disclosed, so nothing is written to
+   * the access log.
+   */
   public boolean opens(Who who, String reference) {
     return queries.read(who, request -> request.open(reference).isPresent()).orElse(false);
   }

@@ -9,17 +9,18 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * Who may open a case, for those who keep it, and for the contact of an agency, who sees nobody but
- * those of their own.
+ * Who has access to a case, as shown to those who manage access. An agency's contact sees only the
+ * people of their own agency.
  *
- * @param agencies who answers for each agency that the case has to do with
- * @param readers everybody for whom it opens today
- * @param waiting requests that wait for an answer
- * @param excluded who has a conflict of interest in it
- * @param people everybody of the partnership, by id
- * @param answers whether whoever looks answers requests
- * @param together the body for which they do so only with its other members
- * @param declares whether they may declare a conflict of interest about others
+ * @param agencies who represents each agency involved in the case
+ * @param readers every user who has access today
+ * @param waiting the pending access requests
+ * @param excluded the people with a conflict of interest in the case
+ * @param people the names of everyone in the partnership, by id
+ * @param answers whether the caller decides access requests
+ * @param together the body on whose behalf the caller decides them, only jointly with its other
+ *     members
+ * @param declares whether the caller may declare a conflict of interest for others
  */
 public record AccessView(
     String reference,
@@ -40,19 +41,22 @@ public record AccessView(
     excluded = List.copyOf(excluded);
   }
 
-  /** Whether they keep the case, and not only who answers for their agency. */
+  /**
+   * Returns whether the caller manages access to the whole case, rather than only their agency's
+   * representatives.
+   */
   public boolean keeps() {
     return answers || declares;
   }
 
   /**
-   * Who answers for one agency.
+   * The people who represent one agency in the case.
    *
-   * @param named those who were named, the contact first
-   * @param standIns who stands in as long as no contact is set
-   * @param others who may be named, by name
-   * @param proposed who of its people is proposed as its contact
-   * @param sets whether whoever looks sets its contact
+   * @param named the named representatives, contact first
+   * @param standIns the people who stand in while no contact is set
+   * @param others the people who could be named, sorted by name
+   * @param proposed the person suggested as the agency's contact
+   * @param sets whether the caller may set the contact
    */
   public record AgencyAnswers(
       String agency,
@@ -68,18 +72,16 @@ public record AccessView(
       others = List.copyOf(others);
     }
 
-    /** Whether a contact is set. */
     public boolean hasContact() {
       return named.stream().anyMatch(Answering::contact);
     }
   }
 
   /**
-   * Somebody who answers for an agency, or could.
+   * An actual or possible representative of an agency.
    *
-   * @param left whether they hold nothing for it any more, so that the case no longer opens for
-   *     them
-   * @param telephone for those who keep the case
+   * @param left whether they no longer have a role at the agency, and so have lost access
+   * @param telephone the telephone number, shown only to those who manage the case
    * @param cover who covers for them today
    */
   public record Answering(
@@ -90,7 +92,7 @@ public record AccessView(
       boolean left,
       Optional<String> telephone,
       Optional<StandsIn> cover) {
-    /** With what is to be known to reach them. */
+    /** Returns the name with the telephone number and cover details. */
     public String words() {
       return name
           + telephone.map(number -> ", " + number).orElse("")
@@ -99,21 +101,21 @@ public record AccessView(
   }
 
   /**
-   * Who covers for somebody today.
+   * The person covering for another today.
    *
-   * @param until the last day
+   * @param until the last day of cover
    */
   public record StandsIn(String person, String name, LocalDate until) {
-    /** In words, to stand behind the name of whoever is away. */
+    /** Returns the text shown after the absent person's name. */
     public String words() {
       return "away until " + Civil.words(until) + ", " + name + " covers";
     }
   }
 
   /**
-   * Somebody for whom it opens.
+   * A user who has access.
    *
-   * @param onRequest up to and with what day on request
+   * @param onRequest the last day, inclusive, of access granted on request
    */
   public record Reader(
       String person,
@@ -122,10 +124,10 @@ public record AccessView(
       List<AccessGrounds.Ground> grounds,
       Optional<LocalDate> onRequest) {}
 
-  /** Somebody who asked. The reason is empty once it was erased. */
+  /** A pending access request. The reason is empty if it has been erased. */
   public record Waiting(
       String person, String name, String capacity, Optional<String> reason, When asked) {}
 
-  /** Somebody it is kept from. */
+  /** A person who is denied access. */
   public record Excluded(String person, String name, When since) {}
 }

@@ -22,12 +22,12 @@ import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
 import org.candour.wording.NameOrder;
 
-/** Who answers for each agency in a case, as it is shown to those who say so. */
+/** Builds the view of each agency's representatives in a case, for the users who name them. */
 record AgencyViews(Request request, Request.Opened opened) {
   private static final Comparator<Answering> BY_NAME =
       Comparator.comparing(Answering::name, NameOrder.UK);
 
-  /** The agencies for which this person names somebody. */
+  /** Returns the agencies for which the person may name representatives. */
   List<AgencyAnswers> namedBy(PersonId person) {
     Authority authority = authority();
     return shown(
@@ -36,7 +36,7 @@ record AgencyViews(Request request, Request.Opened opened) {
         authority.runs(person));
   }
 
-  /** Every agency there is, whether or not the case has to do with it yet. */
+  /** Returns every agency, whether or not it is involved in the case yet. */
   List<AgencyAnswers> all() {
     return shown(request.caller().framework().agencies().keySet(), true);
   }
@@ -80,7 +80,10 @@ record AgencyViews(Request request, Request.Opened opened) {
         last.isPresent());
   }
 
-  /** The policy's contact, or who was it last, or the only one who stands in. */
+  /**
+   * Suggests a contact: the one set by the policy, otherwise the most recent contact, otherwise the
+   * sole stand-in.
+   */
   private Optional<PersonId> proposed(
       String agency, List<PersonId> people, List<PersonId> standIns, LastContacts last) {
     Set<PersonId> contacts = new StandIns(authority()).contacts(agency);
@@ -97,7 +100,7 @@ record AgencyViews(Request request, Request.Opened opened) {
         .parties();
   }
 
-  /** Who holds something for an agency today; whoever scrutinises speaks for none. */
+  /** Returns the people with a role at the agency today. Scrutineers represent no agency. */
   private List<PersonId> peopleOf(String agency) {
     Authority authority = authority();
     return authority

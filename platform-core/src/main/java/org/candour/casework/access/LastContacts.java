@@ -14,7 +14,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.Parties;
 import org.candour.tenancy.PersonId;
 
-/** Who was the contact of an agency last, in the newest cases that open for whoever looks. */
+/** Finds an agency's most recent contact among the newest cases the caller can access. */
 final class LastContacts {
   private static final int CASES = 20;
 
@@ -63,7 +63,7 @@ final class LastContacts {
             request.now()));
   }
 
-  /** Each case is read once, and only where the newer ones had no such contact. */
+  /** Loads each case at most once, and only if the newer cases had no matching contact. */
   private Set<String> parties(int index) {
     if (index == read.size()) {
       read.add(

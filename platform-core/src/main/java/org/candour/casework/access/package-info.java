@@ -1,4 +1,4 @@
-/** For whom a case opens, and what is said about that. */
+/** Case access: who can open a case, and the commands that request, grant or restrict access. */
 @NullMarked
 package org.candour.casework.access;
 

@@ -26,15 +26,15 @@ import org.candour.engine.ruling.Authority;
 public record ActionDoor(Request request) {
 
   /**
-   * What of the actions of a case opens.
+   * The actions of a case that are visible to the user.
    *
-   * @param whole whether the case opens too
-   * @param plan the recommendations and actions that they see; without recommendations where the
-   *     case does not open
+   * @param whole whether the user can also access the case
+   * @param plan the visible recommendations and actions; it has no recommendations without case
+   *     access
    */
   public record Seen(CaseRow row, PartnershipData.Loaded loaded, boolean whole, ActionPlan plan) {}
 
-  /** The actions of a case; empty where there is none for them. */
+  /** Returns the visible actions of a case, or empty if there are none for the user. */
   public Optional<Seen> open(CaseRow row) {
     Optional<Request.Opened> opened = request.open(row).filter(its -> its.undeclared().isEmpty());
     PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());

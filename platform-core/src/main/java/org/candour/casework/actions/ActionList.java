@@ -13,11 +13,11 @@ import org.candour.casework.store.actions.ActionItem;
 import org.candour.time.Civil;
 
 /**
- * Actions over all cases. Which there are comes from rows; what they say is read from each case,
- * for what is shown, and recorded as read.
+ * Lists actions across all cases. The projection selects the actions. Their text is loaded from
+ * each case, and what is shown is written to the access log.
  */
 record ActionList(Request request, Map<String, Map<String, ActionView>> cases) {
-  /** Actions on a full page. */
+  /** The page size. */
   static final int PAGE = 50;
 
   ActionList(Request request) {
@@ -41,7 +41,7 @@ record ActionList(Request request, Map<String, Map<String, ActionView>> cases) {
         found.stream().skip((number - 1L) * PAGE).limit(PAGE).toList(), number, found.size());
   }
 
-  /** All of them, for a spreadsheet or to be printed. */
+  /** Returns all matching actions, for export or printing. */
   List<ActionView> whole(ActionsWanted wanted) {
     return read(all(rows(wanted), wanted));
   }
@@ -58,7 +58,7 @@ record ActionList(Request request, Map<String, Map<String, ActionView>> cases) {
     return new Lists.Page<>(read(views), number, PAGE, total);
   }
 
-  /** What of a case is shown is recorded, as when the case is opened. */
+  /** Writes an access log entry for each case shown, as when the case is opened. */
   private List<ActionView> read(List<ActionView> views) {
     Set<String> references = new LinkedHashSet<>();
     views.forEach(view -> references.add(view.reference()));

@@ -27,10 +27,12 @@ import org.candour.journal.Happening.ActionReported;
 import org.candour.spreadsheet.ListFile;
 import org.candour.time.Civil;
 
-/** Actions, for whoever keeps them and for whoever owes one. */
+/**
+ * Queries and commands for post-review actions, used by those who manage them and by their owners.
+ */
 public record ActionService(CommandRunner runner, QueryRunner queries) {
 
-  /** One action, for those for whom its case opens and for its owner. The reading is recorded. */
+  /** Returns one action to its owner or to a user with access to the case, and logs the access. */
   public Optional<ActionView> view(Who who, String reference, String action) {
     return queries.find(who, ReadKind.ACTIONS, request -> view(request, reference, action));
   }
@@ -62,7 +64,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
                         .findFirst());
   }
 
-  /** The actions of a case that opens for them, whose reading is recorded. */
+  /** Returns the actions of a case the user can access, and logs the access. */
   public List<ActionView> ofCase(Who who, String reference) {
     return queries
         .ofCase(
@@ -74,7 +76,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** Somebody says how far an action has come. */
+  /** Records a progress report for an action. */
   public Outcome<ActionView> report(
       Who who, String reference, Command.ReportAction command, Terms terms) {
     return runner.write(
@@ -112,25 +114,25 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
                     Map.of(ActionReported.TEXT, new Value.Text(command.text())))));
   }
 
-  /** A page of the actions over all cases, the soonest first. What is shown is recorded as read. */
+  /** Returns a page of actions across all cases, earliest due first, and logs the access. */
   public Lists.Page<ActionView> list(Who who, ActionsWanted wanted, int page) {
     return queries
         .read(who, request -> new ActionList(request).page(wanted, page))
         .orElseGet(() -> new Lists.Page<>(List.of(), page, ActionList.PAGE, 0));
   }
 
-  /** All of them. */
+  /** Returns all matching actions. */
   public List<ActionView> whole(Who who, ActionsWanted wanted) {
     return queries.read(who, request -> new ActionList(request).whole(wanted)).orElse(List.of());
   }
 
-  /** The same as a spreadsheet. */
+  /** Exports the matching actions as a spreadsheet. */
   public ListFile file(Who who, ActionsWanted wanted) {
     LocalDate today = Civil.dayOf(queries.now());
     return new ListFile("actions-" + today, new ActionSheet(whole(who, wanted), today));
   }
 
-  /** Those that are overdue, by the reference of their case. */
+  /** Returns the ids of overdue actions, by case reference. */
   public Map<String, Set<String>> overdue(Who who) {
     return queries.read(who, request -> overdue(request)).orElse(Map.of());
   }

@@ -7,7 +7,7 @@ import org.candour.engine.actions.ActionStanding.Said;
 import org.candour.spreadsheet.Column;
 import org.candour.spreadsheet.Spreadsheet;
 
-/** Actions as a spreadsheet. */
+/** Exports actions as a spreadsheet. */
 public record ActionSheet(List<ActionView> actions, LocalDate today)
     implements Spreadsheet.Content {
   private static final List<Column> COLUMNS =

@@ -9,16 +9,16 @@ import org.candour.engine.actions.ActionStanding.State;
 import org.candour.tenancy.PersonId;
 
 /**
- * An action as somebody sees it.
+ * An action as shown to a user.
  *
- * @param caller who sees it, with where they stand in the partnership
- * @param inCase whether its case opens for them
- * @param owner the agency that owes it, by name
- * @param recommendation the one that it answers, in words; empty where the case does not open
- * @param came the review that it came from, and the step, by name
- * @param evidence what the files attached to it are called
- * @param reports whether they may say how far it has come
- * @param names the names of the people whom it names, by person id
+ * @param caller the viewer, with their roles in the partnership
+ * @param inCase whether the viewer has access to the action's case
+ * @param owner the name of the responsible agency
+ * @param recommendation the text of the recommendation it responds to; empty without case access
+ * @param came the names of the originating review and step
+ * @param evidence the names of the attached files
+ * @param reports whether the viewer may report progress
+ * @param names the names of the people it mentions, by person id
  */
 public record ActionView(
     Caller caller,
@@ -37,17 +37,20 @@ public record ActionView(
     names = Map.copyOf(names);
   }
 
-  /** What somebody is called here. */
+  /** Returns a person's display name. */
   public String name(PersonId person) {
     return names.getOrDefault(person.value(), person.value());
   }
 
-  /** Who owes it: somebody of an agency, or the agency. */
+  /** Returns the owning agency, preceded by the responsible person if there is one. */
   public String whose() {
     return action.person().map(who -> name(who) + ", ").orElse("") + owner;
   }
 
-  /** What was said of it last, or of what changed by it once it is done; empty for nothing. */
+  /**
+   * Returns the latest progress report, or the outcome once the action is done. Empty if there is
+   * none.
+   */
   public String lastSaid() {
     return (isDone() ? action.outcome() : action.progress())
         .flatMap(ActionStanding.Said::text)
@@ -55,22 +58,22 @@ public record ActionView(
         .orElse("");
   }
 
-  /** Whether it was reported as done. */
+  /** Returns whether the action was reported as done. */
   public boolean isDone() {
     return action.state() == State.DONE || action.state() == State.ACCEPTED;
   }
 
-  /** Its number in the case: "action-3" is 3. */
+  /** Returns the action's number in the case: 3 for "action-3". */
   public String number() {
     return number(action.action());
   }
 
-  /** The id of an action of this number. */
+  /** Converts an action number to its id. */
   public static String id(String number) {
     return "action-" + number;
   }
 
-  /** The same of an action of this id. */
+  /** Converts an action id to its number. */
   public static String number(String action) {
     return action.substring(action.lastIndexOf('-') + 1);
   }

@@ -18,7 +18,7 @@ import org.candour.journal.Happening.FileAttached;
 import org.candour.journal.StepOf;
 import org.candour.tenancy.PersonId;
 
-/** Puts together how actions are shown to somebody. */
+/** Builds the {@link ActionView}s for a user. */
 record ActionViews(Request request) {
 
   List<ActionView> of(ActionDoor.Seen seen) {

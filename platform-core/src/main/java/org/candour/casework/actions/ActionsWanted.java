@@ -11,15 +11,15 @@ import org.candour.criteria.Value;
 import org.candour.engine.actions.ActionStanding.State;
 
 /**
- * Which actions somebody wants to see, over all cases.
+ * Search criteria for actions across all cases.
  *
- * @param agency that owes them; empty: any
- * @param type of the review that they came from; empty: any
- * @param which how far they have come
- * @param text what their words hold; empty: anything
+ * @param agency the responsible agency; empty matches any
+ * @param type the type of the originating review; empty matches any
+ * @param which the progress filter
+ * @param text text that the action must contain; empty matches all
  */
 public record ActionsWanted(String agency, String type, Which which, String text) {
-  /** How far they have come. */
+  /** A filter on the progress of actions. */
   public enum Which {
     OPEN("Open"),
     OVERDUE("Overdue"),
@@ -33,17 +33,16 @@ public record ActionsWanted(String agency, String type, Which which, String text
       this.words = words;
     }
 
-    /** For people. */
     public String words() {
       return words;
     }
 
-    /** As it stands in addresses. */
+    /** Returns the value used in URLs. */
     public String code() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Of such a code; open ones where there is none of it. */
+    /** Parses a code, defaulting to {@code OPEN}. */
     public static Which of(String code) {
       return Arrays.stream(values())
           .filter(one -> one.code().equals(code))
@@ -52,12 +51,15 @@ public record ActionsWanted(String agency, String type, Which which, String text
     }
   }
 
-  /** Everything that is open. */
+  /** Returns criteria that match all open actions. */
   public static ActionsWanted open() {
     return new ActionsWanted("", "", Which.OPEN, "");
   }
 
-  /** A board that asks what changed reads of those that are done too. */
+  /**
+   * Widens the open filter to all actions, because a board reviewing what has changed also needs
+   * the completed ones.
+   */
   public ActionsWanted forABoard() {
     return which == Which.OPEN ? new ActionsWanted(agency, type, Which.ALL, text) : this;
   }
@@ -79,7 +81,10 @@ public record ActionsWanted(String agency, String type, Which which, String text
     return Optional.of(text).filter(its -> !its.isBlank());
   }
 
-  /** Whether an action says it, in what is to be done, was done or is recommended. */
+  /**
+   * Returns whether the search text occurs in the action's reference, owner, description, reports
+   * or recommendation.
+   */
   boolean isIn(ActionView view) {
     String wanted = text.strip().toLowerCase(Locale.UK);
     return wanted.isEmpty()

@@ -10,18 +10,21 @@ import org.candour.criteria.WhoItIsAbout;
 import org.candour.engine.actions.ActionStanding;
 import org.candour.engine.actions.ActionStanding.State;
 
-/** What somebody owes after reviews, and for the business unit what waits to be accepted. */
+/**
+ * Lists the caller's open post-review actions and, for the business unit, those awaiting
+ * acceptance.
+ */
 public record OwnActions(Request request) {
   private static final int LISTED = 150;
 
   /**
-   * What one says on a list.
+   * An action's summary for a list.
    *
-   * @param about whom its case is about; nobody where that does not open for them
+   * @param about the subject of the case; blank if the caller has no access to it
    */
   public record Said(String what, WhoItIsAbout about) {}
 
-  /** Each of them, without a word of it. */
+  /** Returns the projection rows, without the actions' text. */
   public List<ActionItem> all() {
     List<ActionFilter> wanted =
         request.caller().runs()
@@ -32,7 +35,7 @@ public record OwnActions(Request request) {
         .toList();
   }
 
-  /** What is to be done, read from its case, whose reading is recorded. */
+  /** Loads an action's summary from its case and logs the access. */
   public Optional<Said> said(ActionItem item) {
     return request
         .tx()

@@ -1,4 +1,4 @@
-/** What is to change after reviews: each action by itself, and all of them over all cases. */
+/** Actions that follow reviews, both individually and listed across all cases. */
 @NullMarked
 package org.candour.casework.actions;
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.candour.rule.Reason;
 
 /**
- * Where a program is told, as somebody typed it.
+ * Validates a webhook URL entered by a user.
  *
- * @param network where nothing may be sent
+ * @param network the SSRF guard that rejects private addresses
  */
 record CallbackAddress(String typed, OwnNetwork network) {
   static final String FIELD = "address";
@@ -25,14 +25,14 @@ record CallbackAddress(String typed, OwnNetwork network) {
     }
   }
 
-  /** The name of its server, with the port where one is said. */
+  /** Returns the host name, with the port if one is given. */
   String server() {
     return read()
         .map(its -> its.getHost() + (its.getPort() < 0 ? "" : ":" + its.getPort()))
         .orElse("");
   }
 
-  /** Why nobody can be told there. */
+  /** Returns the reason the URL is unacceptable, if any. */
   Optional<Reason> against() {
     Optional<URI> address = read().filter(its -> its.toASCIIString().length() <= LONGEST);
     if (address.isEmpty() || !isEncrypted(address.get())) {
@@ -53,7 +53,7 @@ record CallbackAddress(String typed, OwnNetwork network) {
         : Optional.empty();
   }
 
-  /** Within their own network people may do without, where whoever runs the service allows it. */
+  /** Requires HTTPS, except that HTTP is accepted for hosts that the operator has allowed. */
   private boolean isEncrypted(URI address) {
     return "https".equalsIgnoreCase(address.getScheme())
         || ("http".equalsIgnoreCase(address.getScheme()) && network.allows(address.getHost()));

@@ -32,13 +32,13 @@ import org.candour.journal.Happening.ProgramTold;
 import org.candour.rule.Nearest;
 import org.candour.rule.Reason;
 
-/** Which programs are told when a case changes, for the business unit. */
+/** Lets the business unit manage the webhooks that are notified when a case changes. */
 @ApplicationScoped
 public class CallbackDesk {
-  /** The kind of the first message: it shows whether the way there is open. */
+  /** The kind of the initial message, which tests that the endpoint is reachable. */
   static final String FIRST = "program-told";
 
-  /** So long a secret holds beside the one that took its place. */
+  /** How long the old secret remains valid after rotation. */
   private static final Duration BOTH = Duration.ofDays(1);
 
   private static final int MOST = 50;
@@ -48,7 +48,7 @@ public class CallbackDesk {
   private final PartnershipKeys keys;
   private final OwnNetwork network;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected CallbackDesk() {
     this.runner = null;
@@ -70,7 +70,7 @@ public class CallbackDesk {
     this.network = network;
   }
 
-  /** Empty for everybody but the business unit. */
+  /** Returns the webhooks, or empty unless the caller is in the business unit. */
   public Optional<CallbacksView> view(Who who) {
     return queries
         .read(
@@ -82,14 +82,17 @@ public class CallbackDesk {
         .flatMap(view -> view);
   }
 
-  /** How many changes did not get through and wait for the business unit; none for others. */
+  /**
+   * Returns the number of failed deliveries that need the business unit's attention. Zero for other
+   * users.
+   */
   public int failed(Who who) {
     return queries
         .read(who, request -> request.caller().runs() ? new CallbackViews(request).failed() : 0)
         .orElse(0);
   }
 
-  /** A command on them. A secret that it makes is in the answer, and in none after it. */
+  /** Executes a webhook command. A newly generated secret appears only in this response. */
   public Outcome<CallbacksView> on(Who who, Command.OnCallbacks command, Terms terms) {
     return runner.write(
         who,
@@ -214,7 +217,7 @@ public class CallbackDesk {
         .orElseThrow(() -> new Undone(new Outcome.NotFound<>("callback")));
   }
 
-  /** Where something is sent to is in the partnership's own journal, with who decided it. */
+  /** Records the destination, and who chose it, in the partnership's journal. */
   private static void keep(Change change, CallbackRow row, boolean told) {
     PartnershipJournal own = PartnershipJournal.of(change.request());
     own.append(

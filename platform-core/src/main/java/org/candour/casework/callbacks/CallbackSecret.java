@@ -9,8 +9,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.candour.proof.Octets;
 
 /**
- * By this a program knows that it was this service that told it something: both have it and nobody
- * else. Written and used as the Standard Webhooks specification has it.
+ * The shared secret with which a webhook receiver verifies that a message came from this service.
+ * The format and signature follow the Standard Webhooks specification.
  */
 public record CallbackSecret(Octets key) {
   private static final String PREFIX = "whsec_";
@@ -23,15 +23,15 @@ public record CallbackSecret(Octets key) {
     return new CallbackSecret(Octets.of(chance));
   }
 
-  /** As whoever runs the program copies it there. */
+  /** Returns the text form that is copied into the receiver's configuration. */
   public String words() {
     return PREFIX + Base64.getEncoder().encodeToString(key.array());
   }
 
   /**
-   * The signature of a message.
+   * Returns the HMAC-SHA256 signature of a message.
    *
-   * @param second when it is sent, in seconds since 1970
+   * @param second the send time, in seconds since the Unix epoch
    */
   public String sign(String id, long second, String body) {
     try {

@@ -15,7 +15,7 @@ import org.candour.casework.store.mail.OutboxRow;
 import org.candour.journal.ChangeKind;
 import org.candour.time.Civil;
 
-/** Puts together what the business unit sees of the programs that are told. */
+/** Builds the business unit's view of the webhooks. */
 record CallbackViews(Request request) {
   private static final int MOST = 200;
 
@@ -36,7 +36,7 @@ record CallbackViews(Request request) {
     return request.tx().outbox().notToldPrograms(request.partnership(), MOST);
   }
 
-  /** How many wait for somebody to see to them. */
+  /** Returns the number of failed deliveries that need manual action. */
   int failed() {
     Set<String> told =
         request.data().callbacks().stream().map(CallbackRow::id).collect(Collectors.toSet());

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.candour.journal.ChangeKind;
 
 /**
- * The programs that are told when a case changes, and what did not get through to them.
+ * The registered webhooks and their undelivered messages.
  *
- * @param made a secret that was made just now: it is shown this once
+ * @param made a newly generated secret, which is shown only once
  */
 public record CallbacksView(
     List<Program> programs, List<NotTold> notTold, Optional<MadeSecret> made) {
@@ -18,10 +18,11 @@ public record CallbacksView(
   }
 
   /**
-   * A program that is told.
+   * A registered webhook.
    *
-   * @param by the name of whoever set it
-   * @param silent whether they hold nothing here any more, so that it is told nothing
+   * @param by the name of the user who registered it
+   * @param silent whether that user no longer has a role in the partnership, in which case nothing
+   *     is sent
    */
   public record Program(
       String callback,
@@ -36,11 +37,12 @@ public record CallbacksView(
   }
 
   /**
-   * A change of which a program was not told.
+   * An undelivered webhook message.
    *
-   * @param says what it was to be told of, in words
-   * @param reference the case; empty where it does not open for whoever looks, and for none
-   * @param next when it is tried again; empty where somebody has to see to it
+   * @param says a description of the change
+   * @param reference the case reference; empty if the caller has no access to the case or there is
+   *     no case
+   * @param next the time of the next retry; empty if manual action is needed
    */
   public record NotTold(
       String change,
@@ -51,7 +53,7 @@ public record CallbacksView(
       Instant since,
       Optional<Instant> next) {}
 
-  /** The secret of a program. */
+  /** A newly generated webhook secret. */
   public record MadeSecret(String callback, String server, CallbackSecret secret) {}
 
   CallbacksView making(Optional<MadeSecret> secret) {

@@ -21,8 +21,8 @@ import org.candour.engine.Engine;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The changes that programs are to be told of now, one after the other, for the job that tells
- * them. Each is claimed first, as mails are, so that it is told once however many nodes run.
+ * Supplies due webhook messages from the outbox to the delivery job, one at a time. Each is claimed
+ * first, like an email, so that only one node delivers it.
  */
 @ApplicationScoped
 public class OutgoingChanges {
@@ -33,7 +33,7 @@ public class OutgoingChanges {
   private final InstantSource clock;
   private final PartnershipKeys keys;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected OutgoingChanges() {
     this.store = null;
@@ -51,16 +51,19 @@ public class OutgoingChanges {
     this.keys = keys;
   }
 
-  /** The partnerships whose turn it is, as of mails. */
+  /**
+   * Acquires the delivery lease and returns the partnerships to process, in the same way as for
+   * email.
+   */
   public List<PartnershipId> turn(String holder, Duration length) {
     return sending().turn(LEASE, holder, length);
   }
 
-  /** Claims the oldest and writes it. Empty when there is none now. */
+  /** Claims the oldest due message and renders it. Empty if none is due. */
   public Optional<WrittenChange> next(PartnershipId p) {
     Optional<Optional<WrittenChange>> taken = take(p);
     while (taken.isPresent() && taken.get().isEmpty()) {
-      taken = take(p); // that one is not for them any more
+      taken = take(p); // that message was dropped or failed; try the next
     }
     return taken.flatMap(written -> written);
   }
@@ -107,10 +110,10 @@ public class OutgoingChanges {
                         its.reference())));
   }
 
-  /** When it was recorded, and in which case. */
+  /** The time a change was recorded, and its case. */
   private record Told(Instant at, Optional<String> reference) {}
 
-  /** Empty once the case opens no more for whoever set the callback. */
+  /** Returns empty if the user who registered the webhook no longer has access to the case. */
   private static Optional<Told> told(
       OutboxRow row,
       CallbackRow callback,
@@ -134,14 +137,14 @@ public class OutgoingChanges {
         .map(entry -> new Told(entry.stamp().recorded(), its.map(CaseRow::reference)));
   }
 
-  /** The program took it. */
+  /** Marks a message as accepted by the receiver. */
   public void sent(WrittenChange change) {
     sending().sent(change.partnership(), change.id());
   }
 
   /**
-   * It did not. Where that may pass it is tried again; where it would be the same with all that the
-   * program is to be told, the rest waits as long.
+   * Records a failed delivery. A transient failure is retried. If it affects the whole endpoint,
+   * that webhook's other messages are paused until the retry.
    */
   public void failed(WrittenChange change, WhyNotTold why) {
     PartnershipId p = change.partnership();

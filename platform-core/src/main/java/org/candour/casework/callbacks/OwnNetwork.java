@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import org.candour.proof.Octets;
 
 /**
- * The network that the service itself is in. A callback that led there could reach what is open to
- * this service alone, so it is refused unless whoever runs the service has named its host.
+ * Guards against server-side request forgery (SSRF). A webhook to a private address could reach
+ * systems that are open only to this service, so it is refused unless the operator has allowed its
+ * host.
  *
- * @param allowed those hosts, in small letters
+ * @param allowed the allowed hosts, in lower case
  */
 public record OwnNetwork(Set<String> allowed) {
   /**
-   * All that is not an address of the public internet: this computer, private networks and those
-   * between carriers, what is reached without a router (with it the metadata of clouds), several
-   * receivers at once, examples, and what is kept for later.
+   * The non-public address ranges: loopback, private, carrier-grade NAT, link-local (including
+   * cloud metadata), multicast, documentation and reserved.
    */
   private static final List<Block> INSIDE =
       Stream.of(
@@ -30,7 +30,7 @@ public record OwnNetwork(Set<String> allowed) {
               "10.0.0.0/8",
               "100.64.0.0/10",
               "127.0.0.0/8",
-              "168.63.129.16/32", // a cloud's own service, on an address like any other
+              "168.63.129.16/32", // a cloud platform service on an otherwise public address
               "169.254.0.0/16",
               "172.16.0.0/12",
               "192.0.0.0/24",
@@ -48,13 +48,13 @@ public record OwnNetwork(Set<String> allowed) {
           .map(Block::of)
           .toList();
 
-  /** Only in here are there public addresses of version 6. */
+  /** The IPv6 global unicast range. No IPv6 address outside it is public. */
   private static final Block PUBLIC_6 = Block.of("2000::/3");
 
-  /** Addresses of version 4 as networks of version 6 write them: the last four bytes say which. */
+  /** The NAT64 prefix. The last four bytes are the embedded IPv4 address. */
   private static final Block TRANSLATED = Block.of("64:ff9b::/96");
 
-  /** Names that lead to this computer or to one near it, or need not have a dot to do so. */
+  /** Host names that resolve locally: single-label names and local or internal suffixes. */
   private static final Pattern NEAR =
       Pattern.compile("[^.]+|.*\\.(localhost|local|internal|intranet|lan|home|corp|home\\.arpa)");
 
@@ -67,7 +67,7 @@ public record OwnNetwork(Set<String> allowed) {
     allowed = Set.copyOf(allowed);
   }
 
-  /** Addresses that begin with the same bits. */
+  /** A CIDR block. */
   private record Block(Octets begin, int bits) {
     static Block of(String written) {
       int slash = written.indexOf('/');
@@ -93,18 +93,18 @@ public record OwnNetwork(Set<String> allowed) {
 
   private static InetAddress literal(String written) {
     try {
-      return InetAddress.getByName(written); // of numbers nobody is asked
+      return InetAddress.getByName(written); // an IP literal needs no DNS lookup
     } catch (UnknownHostException e) {
       throw new IllegalArgumentException(written, e);
     }
   }
 
-  /** Whether whoever runs the service has named this host. */
+  /** Returns whether the operator has allowed this host. */
   public boolean allows(String host) {
     return allowed.contains(host.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether a callback to this host may not be set, as far as can be told by what it is called. */
+  /** Returns whether a webhook to this host is refused on its name alone, without resolving it. */
   public boolean refusesName(String host) {
     return !allows(host) && (NUMBERS.matcher(host).matches() ? isInside(host) : isNear(host));
   }
@@ -113,7 +113,7 @@ public record OwnNetwork(Set<String> allowed) {
     return NEAR.matcher(host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "")).matches();
   }
 
-  /** What is written in another way than usual may mean anything. */
+  /** Treats a non-canonical IP literal as private, because it is ambiguous. */
   private static boolean isInside(String numbers) {
     try {
       return !WHOLE.matcher(numbers).matches() || isInside(literal(numbers));
@@ -123,9 +123,9 @@ public record OwnNetwork(Set<String> allowed) {
   }
 
   /**
-   * Whether nothing may be sent to this address, which the name of the host led to just now.
+   * Returns whether the address that the host has just resolved to is refused.
    *
-   * @param host as it stands in the callback
+   * @param host the host as written in the webhook URL
    */
   public boolean refuses(String host, InetAddress address) {
     return !allows(host) && (isInside(address) || isThisComputer(address));
@@ -139,7 +139,7 @@ public record OwnNetwork(Set<String> allowed) {
     }
   }
 
-  /** Whether it is no address of the public internet. */
+  /** Returns whether the address is outside the public internet. */
   static boolean isInside(InetAddress address) {
     byte[] its = address.getAddress();
     if (TRANSLATED.has(its)) {

@@ -16,17 +16,17 @@ import org.candour.journal.ChangeKind;
 import org.candour.journal.Entry;
 
 /**
- * Tells other programs that a case changed, in the transaction of the change: both are written, or
- * neither. Each is told of what whoever set it sees, and of nothing else.
+ * Enqueues webhook messages for a case change in the same transaction as the change (transactional
+ * outbox). A webhook is notified only of entries that the user who registered it may see.
  *
- * @param after how the case stands since
+ * @param after the assessment of the case after the change
  */
 public record ProgramsToTell(Change change, String caseId, CaseFile caseFile, Assessment after) {
 
   /**
-   * Tells them.
+   * Enqueues the messages.
    *
-   * @param entries what was recorded together, the last of the journal
+   * @param entries the entries just appended together at the end of the journal
    */
   public void tell(List<Entry> entries) {
     List<OutboxRow> rows =
@@ -51,7 +51,10 @@ public record ProgramsToTell(Change change, String caseId, CaseFile caseFile, As
         .map(kind -> row(its, kind, told.get(told.size() - 1)));
   }
 
-  /** Its id is of when the entry was recorded, so that ids of one case are in its order. */
+  /**
+   * Derives the message id from the entry's recorded time, so that the ids of one case sort in
+   * journal order.
+   */
   private OutboxRow row(CallbackRow its, String kind, Entry entry) {
     Instant recorded = entry.stamp().recorded();
     return OutboxRow.of(

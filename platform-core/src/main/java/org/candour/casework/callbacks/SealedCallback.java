@@ -12,7 +12,8 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * How the address and the secrets of a callback are kept: not to be read with the database alone.
+ * Encrypts and decrypts a webhook's URL and secrets, so that they cannot be read from the database
+ * alone.
  */
 record SealedCallback(PartnershipKeys keys, PartnershipId p, String id) {
   private static final String PURPOSE = "callbacks";
@@ -30,13 +31,13 @@ record SealedCallback(PartnershipKeys keys, PartnershipId p, String id) {
   }
 
   /**
-   * Where a program is told, and by what its messages are signed.
+   * A webhook's decrypted URL and signing secrets.
    *
-   * @param secrets those that hold at this moment
+   * @param secrets the currently valid secrets
    */
   record Opened(URI address, List<CallbackSecret> secrets) {}
 
-  /** Empty where it was sealed with another key than the service has now. */
+  /** Returns empty if the row was encrypted with a key other than the current one. */
   Optional<Opened> open(CallbackRow row, Instant now) {
     List<CallbackSecret> secrets =
         Stream.concat(

@@ -4,20 +4,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Why a program was not told of a change, in words for the business unit.
+ * The reason a webhook delivery failed, with a message for the business unit.
  *
- * @param code as it is kept
- * @param last whether trying again would come to the same
- * @param lasting whether it stands against all that the program is to be told
+ * @param code the stored failure code
+ * @param last whether the failure is permanent, so that a retry is pointless
+ * @param lasting whether the failure affects every message to this webhook
  */
 public record WhyNotTold(String code, boolean last, boolean lasting) {
-  /** There was no answer, or no way there. */
+  /** The endpoint was unreachable or did not respond. */
   public static final WhyNotTold AWAY = new WhyNotTold("away", false, true);
 
-  /** Its host led into the service's own network. */
+  /** The host resolved to a private address. */
   public static final WhyNotTold INSIDE = new WhyNotTold("inside", true, false);
 
-  /** Its address was sealed with another key. */
+  /** The URL was encrypted with a different key. */
   static final String SEALED = "sealed";
 
   private static final Pattern ANSWERED = Pattern.compile("answered ([0-9]{3})");
@@ -25,13 +25,13 @@ public record WhyNotTold(String code, boolean last, boolean lasting) {
   private static final int TOO_OFTEN = 429;
   private static final int ITS_FAULT = 500;
 
-  /** It answered with this status, which does not say that it took it. */
+  /** Returns the failure for an unsuccessful HTTP status. */
   public static WhyNotTold answered(int status) {
     boolean away = status == TOO_SLOW || status == TOO_OFTEN || status >= ITS_FAULT;
     return new WhyNotTold("answered " + status, false, away);
   }
 
-  /** What happened, by what was kept of it. */
+  /** Returns the message for a stored failure code. */
   static String says(String code) {
     Matcher answered = ANSWERED.matcher(code);
     if (answered.matches()) {

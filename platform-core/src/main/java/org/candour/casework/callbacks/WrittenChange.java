@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A change as a program is told of it. It says that there is one and where to read it: nothing of
- * what was recorded, and nothing of a person.
+ * A webhook message. It reports that a change happened and links to it, but carries no recorded
+ * content or personal data.
  *
- * @param id always the same for the same change, however often it is tried
- * @param address where it is told
- * @param secrets by each of which it is signed
- * @param time when it was recorded
- * @param reference the case; empty for what is of no case
+ * @param id the message id, which is the same on every retry
+ * @param address the webhook URL
+ * @param secrets the secrets to sign with, one signature each
+ * @param time when the change was recorded
+ * @param reference the case reference; empty if the message is not about a case
  */
 public record WrittenChange(
     PartnershipId partnership,
@@ -37,9 +37,9 @@ public record WrittenChange(
   }
 
   /**
-   * What is sent.
+   * Returns the JSON request body.
    *
-   * @param service where this service is reached
+   * @param service the public base URL of this service
    */
   public String body(URI service) {
     String here = "/api/partnerships/" + partnership;
@@ -61,7 +61,7 @@ public record WrittenChange(
     }
   }
 
-  /** The headers by which the program knows which message it is, and whose. */
+  /** Returns the Standard Webhooks headers that identify and authenticate the message. */
   public Map<String, String> headers(String body, Instant now) {
     long second = now.getEpochSecond();
     Map<String, String> all = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 /**
- * Callbacks: other programs that are told when a case changes. What they are told waits in the
- * outbox, where it was put with the entry that it tells about, and says nothing of a person.
+ * Webhooks that notify API clients when a case changes. Each message is put in the outbox together
+ * with the journal entry it reports, and contains no personal data.
  */
 @NullMarked
 package org.candour.casework.callbacks;

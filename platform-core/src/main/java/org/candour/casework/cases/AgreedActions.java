@@ -23,10 +23,10 @@ import org.candour.journal.Happening.Recommended;
 import org.candour.journal.OnAction;
 import org.candour.rule.Reason;
 
-/** Recommendations and actions, as entries of a case and as the rows that lists read. */
+/** Maps recommendation and action commands to case events, and actions to projection rows. */
 record AgreedActions(Change change, PartnershipData.Journal journal) {
 
-  /** What is written for a command; nothing where it is about no action. */
+  /** Returns the events for a command, or none if it is not about actions. */
   List<Happening> all(Command.OnCase command) {
     if (command instanceof Command.AgreeActions it) {
       return agreed(it);
@@ -93,19 +93,19 @@ record AgreedActions(Change change, PartnershipData.Journal journal) {
     return all;
   }
 
-  /** The number of the next one: those that were withdrawn keep theirs. */
+  /** Returns the next number. Withdrawn items keep their numbers. */
   private long next(Class<? extends Happening> kind) {
     return journal.entries().stream().filter(entry -> kind.isInstance(entry.what())).count() + 1;
   }
 
-  /** Whether an entry may change what lists say of the actions of its case. */
+  /** Returns whether an entry may affect the action projection of its case. */
   static boolean isAbout(Entry entry) {
     return entry.what() instanceof OnAction
         || entry.what() instanceof Happening.Corrected
         || entry.what() instanceof Happening.CaseSetAside;
   }
 
-  /** Every action of a case, for lists. */
+  /** Returns the projection rows for all actions of a case. */
   static List<ActionRow> rows(String caseId, Assessment after) {
     return after.plan().actions().stream()
         .map(

@@ -19,8 +19,8 @@ import org.candour.journal.Happening.AgenciesAsked;
 import org.candour.rule.Reason;
 
 /**
- * All that asking agencies comes to, written together: so their contacts are told, and nobody who
- * would have stood in for them.
+ * Maps a request to agencies to its events. They are appended together so that the new contacts are
+ * notified rather than their stand-ins.
  */
 record AskingAgencies(Change change, String caseId, PartnershipData.Journal journal) {
 
@@ -65,7 +65,7 @@ record AskingAgencies(Change change, String caseId, PartnershipData.Journal jour
     return new AgenciesAsked(it.review(), it.step(), agencies, day, false, answers);
   }
 
-  /** Those that were asked before. */
+  /** Returns the agencies that have already been asked. */
   private Set<String> asked(Command.AskAgencies it) {
     return change
         .data()

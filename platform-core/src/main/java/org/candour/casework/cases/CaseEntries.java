@@ -35,12 +35,15 @@ import org.candour.journal.Sitting;
 import org.candour.proof.Octets;
 import org.candour.time.Civil;
 
-/** Commands on one case, within one transaction. */
+/** Handles commands on one case within a transaction. */
 public record CaseEntries(Change change) {
-  /** The case as it is after the entries were appended. */
+  /** The state of the case after the entries were appended. */
   public record Grown(CaseRow row, List<Entry> entries, Assessment assessment, Octets head) {}
 
-  /** The case of this reference, when it opens and nothing stands against taking part in it. */
+  /**
+   * Loads a case by reference. Rolls back if the caller has no access or has not made the required
+   * declarations.
+   */
   public Request.Opened find(String reference) {
     Request.Opened opened =
         change
@@ -53,7 +56,7 @@ public record CaseEntries(Change change) {
     return opened;
   }
 
-  /** Appends what the engine admits; refused: nothing is written. */
+  /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public Grown append(CaseRow row, PartnershipData.Journal journal, List<Happening> what) {
     Proposal proposal = change.proposal(what).notBefore(journal.entries());
     Ruling ruling = ruling(row, journal, proposal);
@@ -67,7 +70,7 @@ public record CaseEntries(Change change) {
     return write(row, journal, Change.admitted(ruling));
   }
 
-  /** The same where values are erased by it: the case, read again. */
+  /** Appends events that erase values, and returns the reloaded case. */
   public Grown erase(CaseRow row, PartnershipData.Journal journal, List<Happening> what) {
     return new Erasing(this).erase(row, journal, what);
   }
@@ -81,7 +84,10 @@ public record CaseEntries(Change change) {
         .orElseGet(() -> Engine.admit(caseFile, proposal));
   }
 
-  /** The same where refusing it must not undo what it comes with, nor tell anybody anything. */
+  /**
+   * Appends the events if the engine accepts them. A refusal returns empty, without rolling back
+   * the transaction or being reported.
+   */
   public Optional<Grown> appendIfAdmitted(
       CaseRow row, PartnershipData.Journal journal, List<Happening> what) {
     Proposal proposal = change.proposal(what).notBefore(journal.entries());
@@ -117,12 +123,12 @@ public record CaseEntries(Change change) {
     return new Grown(row, all, derived.after(), head);
   }
 
-  /** Tells them what was recorded together just now, the last of all entries. */
+  /** Enqueues webhook messages for the entries just appended at the end of the journal. */
   void tellPrograms(String id, List<Entry> all, Assessment after, List<Entry> entries) {
     new ProgramsToTell(change, id, change.data().asCaseFile(id, all), after).tell(entries);
   }
 
-  /** Whether it changes who is asked whether what was recorded of a meeting is right. */
+  /** Returns whether the entry may change who has to confirm a meeting's record. */
   private static boolean isOfAMeeting(Entry entry) {
     return entry.what().restsOn().isPresent()
         || entry.what() instanceof RecordAnswered
@@ -141,7 +147,7 @@ public record CaseEntries(Change change) {
                 .toList());
   }
 
-  /** What the rows about a case say, which follows from its journal. */
+  /** The projection data derived from a case's journal. */
   private record Derived(Assessment after, CaseOpenings openings) {}
 
   private Derived derived(String id, List<Entry> all) {
@@ -150,15 +156,18 @@ public record CaseEntries(Change change) {
     return new Derived(after, CaseOpenings.of(Engine.parties(grown, after), Engine.access(grown)));
   }
 
-  /** Now, or when the last entry was recorded where that is later by another clock. */
+  /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
   public Instant latest(List<Entry> all) {
     Instant last = all.get(all.size() - 1).stamp().recorded();
     return last.isAfter(change.now()) ? last : change.now();
   }
 
   /**
-   * The reference is taken last: from then until this case stands, whoever else opens one here
-   * waits, so that no number is lost or given twice. Nothing is judged by it.
+   * Creates a case from a referral.
+   *
+   * <p>The reference is allocated last, because concurrent referrals in the partnership block from
+   * then until commit so that no number is skipped or duplicated. Validation does not depend on the
+   * reference.
    */
   Grown refer(Command.Refer it) {
     String id = Ids.next(change.now());
@@ -219,7 +228,7 @@ public record CaseEntries(Change change) {
     Happening said = happening(command, journal);
     what.add(said);
     if (said instanceof Happening.Agreed agreed && agreed.said().isPresent()) {
-      // with the last member that is needed the body has said it
+      // the agreement of the last required member also records the body's decision
       Optional<Grown> together = appendIfAdmitted(row, journal, List.of(said, agreed.said().get()));
       if (together.isPresent()) {
         return together.get();
@@ -256,7 +265,8 @@ public record CaseEntries(Change change) {
   }
 
   /**
-   * That it is right, said by the chair or the business unit of what waits for that, confirms it.
+   * Treats "right" as a confirmation when the chair or the business unit says it of a record that
+   * awaits confirmation.
    */
   private RecordAnswered.Answer answer(Command.AnswerRecord it, PartnershipData.Journal journal) {
     boolean confirms =

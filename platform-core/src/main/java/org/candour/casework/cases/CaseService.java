@@ -15,10 +15,10 @@ import org.candour.casework.request.Undone;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 
-/** What is done with a case, and how it is shown. */
+/** Commands and queries on a case. */
 public record CaseService(CommandRunner runner, QueryRunner queries) {
 
-  /** A referral: a new case with its first review. */
+  /** Makes a referral, which creates a case with its first review. */
   public Outcome<CaseView> refer(Who who, Command.Refer command, Terms terms) {
     return runner.write(
         who,
@@ -29,7 +29,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         where -> again(who, where));
   }
 
-  /** A command on a case. */
+  /** Executes a command on a case. */
   public Outcome<CaseView> on(Who who, String reference, Command.OnCase command, Terms terms) {
     return runner.write(
         who,
@@ -64,21 +64,21 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         .orElseGet(() -> new Outcome.NotFound<>("case"));
   }
 
-  /** A case as it stands now. The reading is recorded. */
+  /** Returns the current view of a case and logs the access. */
   public Optional<CaseView> view(Who who, String reference) {
     return view(who, reference, ReadKind.CASE);
   }
 
-  /** A case as it stands now. It is recorded that this of it was opened. */
+  /** Returns the current view of a case and logs an access of the given kind. */
   public Optional<CaseView> view(Who who, String reference, ReadKind what) {
     return queries.ofCase(
         who, what, reference, (request, opened) -> Optional.of(asItIs(request, opened)));
   }
 
-  /** A case with whether its record holds over the bytes that are stored. */
+  /** A case view, with whether the hash chain verifies against the stored bytes. */
   public record Verified(CaseView view, boolean holds) {}
 
-  /** A case as it stands now, with its record verified. The reading is recorded. */
+  /** Returns the current view of a case with its journal verified, and logs the access. */
   public Optional<Verified> verified(Who who, String reference) {
     return queries.ofCase(
         who,
@@ -93,7 +93,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         request.partnership(), request.tx().journals().of(request.partnership(), id));
   }
 
-  /** A case as it was known at an instant. The reading is recorded. */
+  /** Returns a case as it was known at an instant, and logs the access. */
   public Optional<CaseView> view(Who who, String reference, Instant asKnownAt) {
     return queries.ofCase(
         who,
@@ -107,10 +107,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
     return new CaseViews(request).ofCase(opened, Optional.empty());
   }
 
-  /**
-   * A paper of a review of a case, put together now. That it was opened is recorded, or that it is
-   * not for whoever asks.
-   */
+  /** Assembles a paper of a review on demand, and logs the access or its refusal. */
   public Optional<PaperView> paper(Who who, String reference, String review, String paper) {
     return queries.ofCase(
         who,

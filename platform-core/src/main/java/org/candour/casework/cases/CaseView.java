@@ -72,7 +72,7 @@ public record CaseView(
     toDeclare = List.copyOf(toDeclare);
   }
 
-  /** A case of somebody who records for all. */
+  /** Creates a view for a user who may record every task. */
   public CaseView(
       Caller caller,
       String id,
@@ -124,7 +124,7 @@ public record CaseView(
     return !reads(ReviewType.OF_CASE);
   }
 
-  /** The day on which it was erased as past its time, if it was. */
+  /** Returns the date the case was erased at the end of its retention period, if it was. */
   public Optional<LocalDate> erased() {
     return history.stream()
         .filter(entry -> entry.what() instanceof Happening.RetentionEnded)
@@ -132,12 +132,12 @@ public record CaseView(
         .map(entry -> entry.stamp().happened().day());
   }
 
-  /** Whether this is for them to do. */
+  /** Returns whether the offered action is assigned to the viewer. */
   public boolean isTheirs(String review, Offer offer) {
     return theirs.contains(new Theirs(review, offer.step(), offer.act()));
   }
 
-  /** Says its entries, with people by their names. */
+  /** Returns a formatter for the case's entries that shows people by name. */
   public CaseEntryWords words() {
     return new CaseEntryWords(
         framework,
@@ -148,18 +148,18 @@ public record CaseView(
   }
 
   /**
-   * What somebody may say about who opens the case.
+   * A user's permissions to manage access to the case.
    *
-   * @param keeps whether they answer requests, may declare conflicts of interest about others, or
-   *     say who answers for an agency
-   * @param waiting how many requests wait for an answer; 0 for those who answer none
+   * @param keeps whether they decide access requests, may declare conflicts of interest for others
+   *     or name an agency's representatives
+   * @param waiting the number of pending access requests; 0 if they do not decide them
    */
   public record Keeping(boolean keeps, int waiting) {}
 
   /**
    * A meeting that has this case on its agenda.
    *
-   * @param closed why nobody works on its day; empty where it is a working day
+   * @param closed the reason the meeting day is not a working day; empty if it is one
    */
   public record MeetingLink(
       String body,

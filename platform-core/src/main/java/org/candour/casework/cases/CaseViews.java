@@ -24,9 +24,9 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Puts together what a person sees of a case. */
+/** Builds the {@link CaseView} for a user. */
 public record CaseViews(Request request) {
-  /** The fact under which a case is spoken of without naming anybody. */
+  /** The id of the fact that holds the case's pseudonym. */
   static final String KNOWN_AS = "known-as";
 
   private PartnershipId p() {
@@ -34,10 +34,10 @@ public record CaseViews(Request request) {
   }
 
   /**
-   * The case as this person may see it.
+   * Returns the case filtered to what the caller may see.
    *
-   * @param whole as it is looked at
-   * @param current as it stands now
+   * @param whole the unfiltered assessment at the time being viewed
+   * @param current the current assessment
    */
   public CaseView ofCase(
       String id, PartnershipData.Journal journal, Assessment whole, Assessment current) {
@@ -89,7 +89,7 @@ public record CaseViews(Request request) {
         answers ? Engine.access(caseFile).waiting().size() : 0);
   }
 
-  /** Whether they say who answers for an agency in it. */
+  /** Returns whether the caller may name representatives for any agency in the case. */
   private boolean names(CaseFile caseFile, Assessment current) {
     Authority today =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
@@ -137,7 +137,7 @@ public record CaseViews(Request request) {
         request.data().calendar().closed(Civil.dayOf(it.meeting().startsAt())));
   }
 
-  /** A case that opened, as it is now or was known at an instant. */
+  /** Returns the view of an accessible case, either now or as known at an instant. */
   public CaseView ofCase(Request.Opened opened, Optional<Instant> knownAt) {
     Assessment whole =
         knownAt.map(at -> Engine.assess(opened.caseFile(), at, at)).orElse(opened.assessment());

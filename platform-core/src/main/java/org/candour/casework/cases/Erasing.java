@@ -15,9 +15,7 @@ import org.candour.journal.Happening;
 import org.candour.journal.Subject;
 import org.candour.tenancy.PartnershipId;
 
-/**
- * Erases personal values of a case. What follows from the case is then derived from what is left.
- */
+/** Erases personal data from a case, then rebuilds its projections from what remains. */
 record Erasing(CaseEntries cases) {
 
   CaseEntries.Grown erase(CaseRow row, PartnershipData.Journal journal, Command.Erase it) {

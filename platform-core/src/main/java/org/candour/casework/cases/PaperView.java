@@ -10,14 +10,15 @@ import org.candour.engine.access.PaperStanding;
 import org.candour.engine.progress.ReviewStanding;
 
 /**
- * A paper of a case as somebody sees it. It is put together when it is opened, from what they may
- * see of the case: it holds nothing that was erased since.
+ * A paper of a case as shown to a user.
+ *
+ * <p>It is assembled on each request from what the user may see, so it never contains erased data.
  *
  * @param view the case
- * @param paper empty while they have to declare something before anything is shown
- * @param drawn the answers that it is drawn from; none of a paper that is not for them
- * @param partly whether some of what it is drawn from is kept from them by another rule
- * @param merged the entries that it puts in one order; empty when it merges none
+ * @param paper empty while the user still has to make a required declaration
+ * @param drawn the source answers; empty if the user may not see the paper
+ * @param partly whether another rule withholds some of the source answers from the user
+ * @param merged the entries that the paper merges into one sequence; empty if it merges none
  */
 public record PaperView(
     CaseView view,
@@ -29,7 +30,7 @@ public record PaperView(
     drawn = List.copyOf(drawn);
   }
 
-  /** The paper of this id in a review; empty when the review has none. */
+  /** Returns the paper with the given id in a review, or empty if there is none. */
   static Optional<PaperView> of(CaseView view, String review, String paper, Instant now) {
     if (!view.toDeclare().isEmpty()) {
       return Optional.of(hidden(view, Optional.empty()));

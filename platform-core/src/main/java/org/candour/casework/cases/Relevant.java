@@ -16,8 +16,10 @@ import org.candour.journal.Happening.ValuesErased;
 import org.candour.pathway.Step;
 
 /**
- * The entries of a case that an export shows: all that whoever asks may see, or what one decision
- * rests on and what was answered to it: everything recorded up to it, and later its endorsements,
+ * Selects the entries of a case for an export: either all that the caller may see, or those
+ * relevant to one decision.
+ *
+ * <p>For a decision, these are all entries up to it, plus its later endorsements and any
  * corrections and erasures of what is shown.
  */
 public record Relevant(CaseView view, Optional<Entry> decision) {

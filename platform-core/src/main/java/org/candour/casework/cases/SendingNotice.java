@@ -14,7 +14,7 @@ import org.candour.journal.Happening.NoticeSent;
 import org.candour.rule.Reason;
 import org.candour.rule.Sentence;
 
-/** Whom a notice goes to, as it is sent. */
+/** Builds the event for sending a notice, resolving its recipients at that time. */
 record SendingNotice(Change change, CaseRow row) {
 
   NoticeSent of(Command.SendNotice it) {

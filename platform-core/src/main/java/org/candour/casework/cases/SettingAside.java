@@ -12,8 +12,10 @@ import org.candour.journal.Happening.CaseSetAside;
 import org.candour.rule.Reason;
 
 /**
- * What is written of a case that was opened by mistake. The case that it was opened beside is one
- * that opens for whoever says so: about any other nothing is told, not even whether there is one.
+ * Builds the event that sets aside a case opened by mistake.
+ *
+ * <p>If it duplicates another case, the caller must have access to that one. The refusal does not
+ * reveal whether an inaccessible case exists.
  */
 record SettingAside(Change change) {
 
@@ -22,7 +24,7 @@ record SettingAside(Change change) {
         it.instead().map(this::reference), Map.of("reason", new Value.Text(it.reason())));
   }
 
-  /** The reference as the record has it, however it was typed. */
+  /** Resolves the entered reference to its stored form. */
   private String reference(String typed) {
     Request.Opened other =
         change

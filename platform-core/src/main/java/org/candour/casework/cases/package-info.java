@@ -1,4 +1,4 @@
-/** Referrals and what is done in a case, and how a case is shown. */
+/** Referrals, commands on a case and case views. */
 @NullMarked
 package org.candour.casework.cases;
 

@@ -29,11 +29,11 @@ import org.candour.journal.Subject;
 import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
-/** The days that a partnership closes itself: what would move, and saying so. */
+/** Previews and records a partnership's office closure days. */
 public record ClosureService(CommandRunner runner, QueryRunner queries) {
   private static final String REASON = "reason";
 
-  /** The days that are not worked. Empty for whoever holds nothing there. */
+  /** Returns the non-working days, or empty if the user has no role in the partnership. */
   public Optional<ClosureView> view(Who who) {
     return queries.read(
         who,
@@ -66,7 +66,10 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
         .equals(Set.of(request.person()));
   }
 
-  /** What would move if these days were closed, or every reason why they cannot be. */
+  /**
+   * Forecasts which deadlines would move if the days were closed, or returns every reason they
+   * cannot be.
+   */
   public Outcome<Foretold> foretell(Who who, Command.CloseDays command) {
     try {
       return queries
@@ -112,10 +115,11 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * What would move if what waits about these days were agreed to, or else if they were open again.
-   * Empty where they are open, and for who may not.
+   * Forecasts which deadlines would move if the pending change to a closure were approved or, with
+   * none pending, if the days were reopened. Empty if the days are open or the caller lacks
+   * permission.
    *
-   * @param place of the closure
+   * @param place the sequence number of the closure
    */
   public Optional<Foretold> foretell(Who who, long place) {
     return queries.find(
@@ -137,7 +141,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
     return foretold(request, its.from(), its.until(), its.name(), opens, forecast);
   }
 
-  /** Closes days, opens them again, or answers as the second person. */
+  /** Closes days, reopens them or records the second person's approval or refusal. */
   public Outcome<ClosureView> on(Who who, Command.OnDays command, Terms terms) {
     return runner.write(
         who,

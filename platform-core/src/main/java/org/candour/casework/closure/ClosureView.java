@@ -11,13 +11,14 @@ import org.candour.time.Skipped;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The days that a partnership does not work.
+ * A partnership's non-working days.
  *
- * @param closures what it closed itself; who does not run it sees only what counts
- * @param calendar as it holds now, with the bank holidays
- * @param names by person
- * @param manages whether who looks may close days and open them again
- * @param alone whether nobody else may, so that there is no second person
+ * @param closures the partnership's own closures; users outside the business unit see only those in
+ *     effect
+ * @param calendar the current calendar, including bank holidays
+ * @param names display names by person id
+ * @param manages whether the viewer may close and reopen days
+ * @param alone whether the viewer is the only one who may, so that no second approver exists
  */
 public record ClosureView(
     LocalDate today,
@@ -28,19 +29,21 @@ public record ClosureView(
     boolean manages,
     boolean alone) {
 
-  /** What was entered or asked for last, by the place it has in the partnership's journal. */
+  /** Returns the closure with the given sequence number in the partnership's journal. */
   public Optional<Closure> at(long place) {
     return closures.at(place);
   }
 
-  /** The bank holidays from one day until another, the second not included, in order. */
+  /** Returns the bank holidays from {@code from} inclusive to {@code until} exclusive, in order. */
   public List<Skipped> holidays(LocalDate from, LocalDate until) {
     return calendar.closedBetween(from, until).stream()
         .filter(day -> !day.why().startsWith(WorkedDays.CLOSED))
         .toList();
   }
 
-  /** Whether who looks is the one who has to find a second person. */
+  /**
+   * Returns whether the viewer made the pending request and so needs a second person's approval.
+   */
   public boolean isTheirs(Closure closure) {
     return closure.asked().filter(e -> e.stamp().by().person().equals(person)).isPresent();
   }

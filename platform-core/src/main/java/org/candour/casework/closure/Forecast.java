@@ -13,14 +13,15 @@ import org.candour.engine.progress.CaseFile;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Reckons what is due in every open case by another calendar. It is the same code that derives it
- * once the calendar holds, so that what is foretold is what happens.
+ * Recalculates the deadlines of every open case against an alternative calendar.
  *
- * @param cases how many there are that open for whoever asks
- * @param moved what moves in those
- * @param stay what would move in them, if closed days did not count in its limit
- * @param outOfOrder what would be due in them only after something that has to wait for it
- * @param clears whether something in any case would no longer be overdue
+ * <p>It uses the same code as the real recalculation, so the forecast matches the outcome.
+ *
+ * @param cases the number of open cases the caller can access
+ * @param moved the deadlines in those cases that would move
+ * @param stay the deadlines that do not move because closed days count towards their limit
+ * @param outOfOrder the steps that would become due after a step that depends on them
+ * @param clears whether anything in any case would stop being overdue
  */
 record Forecast(
     int cases,
@@ -63,7 +64,7 @@ record Forecast(
     return request.tx().cases().openAfter(request.partnership(), id, TOGETHER);
   }
 
-  /** Only who runs the partnership asks, and a conflict of interest keeps a case from them too. */
+  /** Only the business unit calls this, so only a conflict of interest can deny access. */
   private static boolean opens(Request request, CaseFile caseFile) {
     return !Engine.access(caseFile).excluded().containsKey(request.person());
   }

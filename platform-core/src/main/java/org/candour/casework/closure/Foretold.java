@@ -6,14 +6,14 @@ import org.candour.engine.closure.MovedDate;
 import org.candour.engine.closure.OutOfOrder;
 
 /**
- * What would move if days were closed, or open again. Nothing of it is stored.
+ * The forecast effect of closing or reopening days. It is never stored.
  *
- * @param opens whether they would be open again
- * @param second whether a second person has to agree
- * @param cases how many open cases were looked at
- * @param moved each date that would be another, what needs a look first
- * @param stay each that stays, since others than the partnership set its limit
- * @param outOfOrder what would be due only after something that has to wait for it
+ * @param opens whether the days would be reopened
+ * @param second whether a second person must approve
+ * @param cases the number of open cases examined
+ * @param moved the deadlines that would move, those needing attention first
+ * @param stay the deadlines that would not move, because their limit is set outside the partnership
+ * @param outOfOrder the steps that would become due after a step that depends on them
  */
 public record Foretold(
     LocalDate from,
@@ -31,13 +31,13 @@ public record Foretold(
     moved = List.copyOf(moved);
   }
 
-  /** One date of the case of this reference. */
+  /** A deadline in the case with the given reference. */
   public record Moved(String reference, MovedDate date) {}
 
-  /** Two steps of the case of this reference. */
+  /** Two out-of-order steps in the case with the given reference. */
   public record Misplaced(String reference, OutOfOrder steps) {}
 
-  /** In how many cases something moves. */
+  /** Returns the number of cases in which a deadline moves. */
   public long touched() {
     return moved.stream().map(Moved::reference).distinct().count();
   }

@@ -20,9 +20,10 @@ import org.candour.engine.progress.CaseFile;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Derives what is due of open cases again where the calendar of their partnership has changed. Each
- * case says by which calendar it was reckoned, so whatever stops this, it goes on from there; and a
- * case that somebody wrote in meanwhile by the calendar before is found too.
+ * Recalculates the deadlines of open cases after their partnership's calendar changes.
+ *
+ * <p>Each case stores the calendar it was calculated with. The work therefore resumes after any
+ * interruption, and also finds cases written concurrently with the old calendar.
  */
 @ApplicationScoped
 public class ReckonedAgain {
@@ -33,7 +34,7 @@ public class ReckonedAgain {
   private final Policies policies;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected ReckonedAgain() {
     this.store = null;
@@ -49,10 +50,10 @@ public class ReckonedAgain {
   }
 
   /**
-   * The open partnerships whose turn it is; none while another node has the lease.
+   * Acquires the lease and returns the open partnerships, or none if another node holds it.
    *
    * @param holder the name of this node
-   * @param length for how long no other node does it
+   * @param length the duration of the lease
    */
   public List<PartnershipId> turn(String holder, Duration length) {
     return store.untilDone(
@@ -62,15 +63,15 @@ public class ReckonedAgain {
                 : List.of());
   }
 
-  /** Prolongs the lease. False when another node has it by now. */
+  /** Renews the lease. Returns false if another node now holds it. */
   public boolean isHeld(String holder, Duration length) {
     return store.untilDone(tx -> tx.leases().tryLease(LEASE, holder, length));
   }
 
   /**
-   * The next open cases that were reckoned by another calendar, by id.
+   * Returns the ids of the next batch of open cases that were calculated with a different calendar.
    *
-   * @param after the last id of those before; empty to begin
+   * @param after the last id of the previous batch; empty for the first
    */
   public List<String> next(PartnershipId p, String after) {
     return store.untilDone(
@@ -85,7 +86,7 @@ public class ReckonedAgain {
         });
   }
 
-  /** Reckons one of them again. False when somebody else wrote in it meanwhile. */
+  /** Recalculates one case. Returns false if it was modified concurrently. */
   public boolean reckon(PartnershipId p, String id) {
     return store.untilDone(
         tx -> {

@@ -11,11 +11,11 @@ import org.candour.engine.closure.Closures;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The versions of a partnership's calendar, of which the next follows from what was closed and
- * opened. What a version holds from elsewhere goes on.
+ * Derives the next version of a partnership's calendar from closed and reopened days. Non-working
+ * days from other sources are carried over.
  */
 record WorkedDays(Request request) {
-  /** What the reason of each day begins with that is no bank holiday. */
+  /** The prefix of the reason for every closed day that is not a bank holiday. */
   static final String CLOSED = "office closed: ";
 
   private StoredCalendar newest() {
@@ -23,14 +23,14 @@ record WorkedDays(Request request) {
     return all.get(all.size() - 1);
   }
 
-  /** Which days would be worked if these were closed. */
+  /** Returns the calendar that would result from closing these days. */
   WorkingCalendar closing(LocalDate from, LocalDate until, String name) {
     Map<LocalDate, String> days = newest().closures();
     Closure.weekdays(from, until).forEach(day -> days.put(day, CLOSED + name));
     return calendar(days);
   }
 
-  /** Which days would be worked if these were open again. */
+  /** Returns the calendar that would result from reopening these days. */
   WorkingCalendar opening(Closure closure) {
     Map<LocalDate, String> days = newest().closures();
     days.keySet().removeAll(Closure.weekdays(closure.from(), closure.until()));
@@ -41,7 +41,10 @@ record WorkedDays(Request request) {
     return request.data().calendar(newest().next(request.now(), days));
   }
 
-  /** Keeps the next version where other days count as closed than before; the one that holds. */
+  /**
+   * Stores a new calendar version if the effective closures changed, and returns the calendar now
+   * in force.
+   */
   WorkingCalendar follow(PartnershipData.Journal before, PartnershipData.Journal after) {
     StoredCalendar newest = newest();
     Map<LocalDate, String> days = newest.closures();

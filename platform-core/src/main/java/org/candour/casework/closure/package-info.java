@@ -1,4 +1,7 @@
-/** The days that a partnership closes itself: what would move, what did, and deriving it again. */
+/**
+ * Office closure days set by a partnership: previewing their effect on deadlines, recording them
+ * and recalculating deadlines.
+ */
 @NullMarked
 package org.candour.casework.closure;
 

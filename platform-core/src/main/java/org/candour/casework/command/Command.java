@@ -22,16 +22,19 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * What somebody asks of a case or of a meeting, in the words of the framework: ids of steps,
- * options and facts.
+ * A request to change state, such as that of a case or a meeting. It refers to steps, options and
+ * facts by their framework ids.
  */
 public sealed interface Command {
-  /** Its name, as the scope of an idempotency key. */
+  /** Returns the command's name, which scopes an idempotency key. */
   default String operation() {
     return StoredNames.of(getClass());
   }
 
-  /** Whether it rests on what the person saw: two people may not decide past each other. */
+  /**
+   * Returns whether the command needs optimistic locking, so that two users cannot decide without
+   * seeing each other's change.
+   */
   default boolean restsOnView() {
     return Set.of(
             Decide.class,
@@ -60,14 +63,14 @@ public sealed interface Command {
   /** A command on the people of a partnership. */
   sealed interface OnPeople extends Command {}
 
-  /** Refer: a new case with its first review. */
+  /** Makes a referral, which creates a case with its first review. */
   record Refer(String type, String agency, Map<String, Value> facts, Map<String, Value> answers)
       implements Command {}
 
-  /** Call a meeting of a body. */
+  /** Calls a meeting of a body. */
   record CallMeeting(String body, When startsAt, Mode mode) implements Command {}
 
-  /** Open another review in a case, with what has become known of the case besides. */
+  /** Opens another review in a case and records any new facts. */
   record OpenReview(
       String type, String agency, Map<String, Value> facts, Map<String, Value> answers)
       implements OnCase {}
@@ -77,12 +80,12 @@ public sealed interface Command {
   record NameAgencies(String review, Set<String> agencies) implements OnCase {}
 
   /**
-   * Ask agencies for what they owe in a step.
+   * Asks agencies for their returns in a step.
    *
-   * @param agencies those that are asked; who was asked before is not asked anew
-   * @param contacts who is to be the contact of which
-   * @param words what the business unit adds
-   * @param days the last day of an agency that has one of its own; the terms say why
+   * @param agencies the agencies to ask; those already asked are not asked again
+   * @param contacts the contact to set for each agency
+   * @param words a covering message from the business unit
+   * @param days agency-specific deadlines; the command options give the reason
    */
   record AskAgencies(
       String review,
@@ -94,20 +97,20 @@ public sealed interface Command {
       implements OnCase {}
 
   /**
-   * Send the notice that a step is by mail to everybody it goes to. Once it has gone to all of them
-   * the step is recorded as done.
+   * Emails a step's notice to all its recipients. The step is recorded as done once every email has
+   * been sent.
    */
   record SendNotice(String review, String step) implements OnCase {}
 
-  /** Remind agencies that have not answered. */
+  /** Reminds agencies that have not responded. */
   record RemindAgencies(String review, String step, Set<String> agencies) implements OnCase {}
 
   /**
-   * Record what a review recommends, and what is to be done about it.
+   * Records a review's recommendation and the actions agreed for it.
    *
-   * @param step what it came from; empty: nothing that the framework has
-   * @param recommendation one that is there already
-   * @param recommends a new one, in words
+   * @param step the originating step; empty if none in the framework applies
+   * @param recommendation the id of an existing recommendation
+   * @param recommends the text of a new recommendation
    */
   record AgreeActions(
       String review,
@@ -121,26 +124,26 @@ public sealed interface Command {
     }
 
     /**
-     * One action.
+     * An agreed action.
      *
-     * @param person who of the agency is to do it; empty: the agency says who
-     * @param by the last day
+     * @param person the responsible person; if empty, the agency decides
+     * @param by the due date
      */
     public record Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {}
   }
 
-  /** Give an action another owner or another last day. */
+  /** Changes an action's owner or due date. */
   record ChangeAction(
       String action, String agency, Optional<PersonId> person, LocalDate by, String reason)
       implements OnCase {}
 
-  /** Remind whoever owes these actions. */
+  /** Reminds the owners of the given actions. */
   record RemindActions(Set<String> actions) implements OnCase {}
 
-  /** Accept what was reported of an action, or open it again and say what is still to be done. */
+  /** Accepts an action's report, or reopens the action and states what remains to be done. */
   record AnswerAction(String action, boolean accepts, Optional<String> text) implements OnCase {}
 
-  /** Say how far an action has come. Its owner does so whether or not the case opens for them. */
+  /** Reports progress on an action. The owner does not need access to the case. */
   record ReportAction(String action, ActionReported.Progress progress, String text)
       implements Command {}
 
@@ -152,23 +155,23 @@ public sealed interface Command {
       Map<String, Value> answers)
       implements OnCase {}
 
-  /** Decide as a post holder. A body decides at its meeting. */
+  /** Makes a decision as a post holder. A body decides at its meeting instead. */
   record Decide(String review, String step, String option, Map<String, Value> answers)
       implements OnCase {}
 
   record Endorse(String review, String step, String outcome, Map<String, Value> answers)
       implements OnCase {}
 
-  /** Set the day on which a step is to be done. */
+  /** Sets the planned date of a step. */
   record PlanDay(String review, String step, When on) implements OnCase {}
 
-  /** Extend the limit that rests on this rule. */
+  /** Extends the time limit set by the given rule. */
   record Extend(String review, String step, String rule, LocalDate until, String reason)
       implements OnCase {}
 
   record RaiseDisagreement(String review, String step, String reason) implements OnCase {}
 
-  /** Let a disagreement go up to the rung of this number. */
+  /** Escalates a disagreement to the given level. */
   record EscalateDisagreement(String review, String step, int rung, String reason)
       implements OnCase {}
 
@@ -176,22 +179,23 @@ public sealed interface Command {
       implements OnCase {}
 
   /**
-   * Correct an earlier entry: a fact or answer by its id, {@code happened}, or {@code withdrawn}.
+   * Corrects an earlier entry. The field is a fact or answer id, {@code happened} or {@code
+   * withdrawn}.
    */
   record Correct(long place, String field, Value value) implements OnCase {}
 
-  /** What a scrutineer says of a case. */
+  /** Records a scrutineer's note on a case. */
   record NoteScrutiny(Note note, String text) implements OnCase {}
 
-  /** Answers the challenge of a scrutineer that stands at this place. */
+  /** Responds to the scrutineer's challenge with the given sequence number. */
   record AnswerChallenge(long place, String text) implements OnCase {}
 
   /**
-   * A member of a body agrees, for their own part, to what the body is to say.
+   * Records one member's agreement to a body's proposed act.
    *
-   * @param to the outcome, the option, or the rule of the limit that is to be longer
-   * @param reason why more time is given; empty for everything else
-   * @param answers what the body is to answer with it
+   * @param to the outcome, the option, or the rule of the time limit to extend
+   * @param reason the reason for an extension; empty for other acts
+   * @param answers the answers that the body gives with the act
    */
   record Agree(
       String review,
@@ -203,22 +207,23 @@ public sealed interface Command {
       Map<String, Value> answers)
       implements OnCase {}
 
-  /** Say whether what the entry at this place records of a meeting is right. */
+  /** States whether the meeting record in the entry with the given sequence number is correct. */
   record AnswerRecord(long place, RecordAnswered.Answer answer, Optional<String> text)
       implements OnCase {}
 
   /**
-   * The case was opened by mistake.
+   * Sets aside a case that was opened by mistake.
    *
-   * @param instead the reference of the case that it was opened beside, when there are two of one
+   * @param instead the reference of the case that it duplicates, if any
    */
   record SetAside(Optional<String> instead, String reason) implements OnCase {}
 
   /**
-   * Attach a file that was taken in, to a case, to a step of it, or to a meeting.
+   * Attaches an uploaded file to a case, a step or a meeting.
    *
-   * @param replaces the place of the entry with the version before it
-   * @param hash SHA-256 of what was sent, in hex: the same file sent again is the same request
+   * @param replaces the sequence number of the entry for the previous version
+   * @param hash the SHA-256 of the upload in hex, so that resending the same file is the same
+   *     request
    */
   record AttachFile(
       Optional<String> review,
@@ -230,12 +235,13 @@ public sealed interface Command {
       implements Command {}
 
   /**
-   * Erase personal values for good, each by its entry and its field, with the reason. Nothing
-   * brings them back. It is asked of whatever has the journal: a case, a body by one of its
-   * meetings or duties, the people of the partnership.
+   * Irreversibly erases personal values, each identified by entry and field.
+   *
+   * <p>It is addressed to the owner of the journal: a case, a body (through one of its meetings or
+   * duties) or the partnership's people.
    */
   record Erase(List<Answer> values, String reason) implements OnCase, OnMeeting, OnPeople {
-    /** An answer of an entry. */
+    /** Identifies one answer in an entry. */
     public record Answer(long place, String field) {}
   }
 
@@ -246,37 +252,37 @@ public sealed interface Command {
    */
   record EraseItems(Set<String> items, String reason) implements Command {}
 
-  /** A command about how long a case or a meeting is kept. */
+  /** A command on the retention of a case or a meeting. */
   sealed interface OnRetention extends Command {}
 
-  /** Keep a record from being erased. */
+  /** Places a hold that prevents a record from being erased. */
   record PlaceHold(String reason) implements OnRetention {}
 
-  /** Let it be erased again. */
+  /** Lifts a hold. */
   record LiftHold(String reason) implements OnRetention {}
 
-  /** Erase all that is personal in a record that is past its time. */
+  /** Erases all personal data in a record whose retention period has ended. */
   record EraseRecord() implements OnRetention {}
 
-  /** Say that a duty outside any one review was done. */
+  /** Records that a duty outside any review was done. */
   record DoDuty(String duty, Optional<String> note) implements Command {}
 
-  /** Take back that a duty outside any one review was done, by the place of the entry. */
+  /** Withdraws a duty's completion, identified by the entry's sequence number. */
   record TakeBackDuty(String duty, long place) implements Command {}
 
   /**
-   * Draw a sample of cases for an audit.
+   * Draws a sample of cases for an audit.
    *
-   * @param frame which cases to draw from
-   * @param size how many
-   * @param seed what decides which
+   * @param frame the cases to draw from
+   * @param size the sample size
+   * @param seed the seed that determines the selection
    */
   record DrawSample(SamplingFrame frame, int size, String seed) implements Command {}
 
   /**
-   * Let running cases go by a version of the policy.
+   * Migrates open cases to a policy version.
    *
-   * @param cases by reference; none: all that can
+   * @param cases the case references; empty means all eligible cases
    */
   record MoveCases(int version, List<String> cases) implements Command {
     public MoveCases {
@@ -284,7 +290,7 @@ public sealed interface Command {
     }
   }
 
-  /** A command on what one agency owes in one step of a review. */
+  /** A command on one agency's return in one step of a review. */
   sealed interface OnReturn extends Command {
     String review();
 
@@ -294,10 +300,10 @@ public sealed interface Command {
   }
 
   /**
-   * Save answers of a return that is not sent yet.
+   * Saves answers in a draft return.
    *
-   * @param answers by question; a text without a letter takes the answer out
-   * @param seen how often each had been written when it was read; none: it had no answer
+   * @param answers the answers by question; blank text removes an answer
+   * @param seen the version of each answer when it was read; absent if the question had no answer
    */
   record SaveReturn(
       String review,
@@ -308,11 +314,11 @@ public sealed interface Command {
       implements OnReturn {}
 
   /**
-   * Send a return.
+   * Submits a return.
    *
-   * @param answer how the agency answers, where the framework lists the answers
-   * @param answers what is said besides
-   * @param seen how often each saved answer had been written when it was read
+   * @param answer the agency's response, if the framework lists the options
+   * @param answers any further answers
+   * @param seen the version of each saved answer when it was read
    */
   record SendReturn(
       String review,
@@ -324,10 +330,10 @@ public sealed interface Command {
       implements OnReturn {}
 
   /**
-   * Ask a manager of the agency to agree to a return and to send it.
+   * Asks a manager in the agency to approve and submit a return.
    *
-   * @param answer how the agency is to answer, where the framework lists the answers
-   * @param seen how often each saved answer had been written when it was read
+   * @param answer the agency's proposed response, if the framework lists the options
+   * @param seen the version of each saved answer when it was read
    */
   record AskForWord(
       String review,
@@ -338,38 +344,41 @@ public sealed interface Command {
       Map<String, Integer> seen)
       implements OnReturn {}
 
-  /** Hand a return back to whoever wrote it, with a word. */
+  /** Hands a return back to its author with a reason. */
   record HandBackReturn(String review, String step, String agency, String reason)
       implements OnReturn {}
 
-  /** Take back a return that the body that decides has not read. */
+  /** Withdraws a return that the deciding body has not yet read. */
   record TakeBackReturn(String review, String step, String agency) implements OnReturn {}
 
-  /** What is said about who may open a case, each about one person. */
+  /** A command on one person's access to a case. */
   sealed interface OnAccess extends Command {
-    /** Whom it is about. */
+    /** Returns the person whose access is affected. */
     PersonId person();
   }
 
-  /** Ask to open the case of this reference, whether or not there is one. */
+  /** Requests access to the case with the given reference, which need not exist. */
   record AskAccess(String reference, String reason) implements Command {}
 
   record GiveAccess(PersonId person, LocalDate until) implements OnAccess {}
 
   record RefuseAccess(PersonId person, String reason) implements OnAccess {}
 
-  /** Take back what was given. */
+  /** Revokes access that was granted. */
   record EndAccess(PersonId person, String reason) implements OnAccess {}
 
   /**
-   * A member of a body that answers requests agrees to an answer, for their own part.
+   * Records one member's agreement to an access decision that a body must make.
    *
-   * @param until the last day, where the case is to be opened
+   * @param until the last day of access, if access is to be granted
    */
   record AgreeOnAccess(
       PersonId person, AnswerAgreed.Reply act, Optional<LocalDate> until, String reason)
       implements OnAccess {
-    /** What a member says of a request that is for the body to answer. */
+    /**
+     * Converts an access decision into the member's agreement to it, for requests that a body
+     * decides.
+     */
     public static OnAccess forTheirPart(OnAccess its) {
       if (its instanceof GiveAccess it) {
         return new AgreeOnAccess(it.person(), AnswerAgreed.Reply.GIVE, Optional.of(it.until()), "");
@@ -384,32 +393,32 @@ public sealed interface Command {
     }
   }
 
-  /** Somebody answers for an agency in the case, perhaps as its contact. */
+  /** Names a person as an agency's representative in the case, and optionally as its contact. */
   record TakePart(PersonId person, String agency, boolean contact) implements OnAccess {}
 
   record EndPart(PersonId person, String agency) implements OnAccess {}
 
-  /** Somebody has a conflict of interest in the case. */
+  /** Declares that a person has a conflict of interest in the case. */
   record DeclareConflict(PersonId person, String reason) implements OnAccess {}
 
   record EndConflict(PersonId person, String reason) implements OnAccess {}
 
-  /** Declare what the framework asks before papers are shown. */
+  /** Makes the declarations that the framework requires before papers are shown. */
   record Declare(PersonId person, Set<String> declarations) implements OnAccess {}
 
-  /** The meeting is to be at another time. */
+  /** Reschedules the meeting. */
   record MoveMeeting(When startsAt) implements OnMeeting {}
 
-  /** The meeting is not held. */
+  /** Cancels the meeting. */
   record CallOffMeeting(String reason) implements OnMeeting {}
 
-  /** People join the meeting online at this address; empty: at none any more. */
+  /** Sets the URL for joining the meeting online. An empty link removes it. */
   record LinkMeeting(String link) implements OnMeeting {}
 
   /**
-   * Say whether somebody who is invited comes.
+   * Records whether an invitee will attend.
    *
-   * @param deputy who comes in their place
+   * @param deputy the person attending instead
    */
   record AnswerInvitation(PersonId person, boolean comes, Optional<PersonId> deputy)
       implements OnMeeting {}
@@ -418,23 +427,23 @@ public sealed interface Command {
   sealed interface OnMinutes extends Command {}
 
   /**
-   * Write something into a part of minutes that are not sent, over what was there.
+   * Overwrites one part of the draft minutes.
    *
-   * @param seen the mark of what was there when it was read
+   * @param seen the version tag of that part when it was read
    */
   record WriteMinutes(String part, String text, String seen) implements OnMinutes {}
 
   /**
-   * Send minutes to be confirmed.
+   * Sends minutes for confirmation.
    *
-   * @param chair to whom; empty: whoever chaired
+   * @param chair the recipient; if empty, the person who chaired
    */
   record SendMinutes(Optional<PersonId> chair) implements OnMinutes {}
 
   /**
-   * Confirm minutes, or send them back with a word.
+   * Confirms minutes, or returns them with a reason.
    *
-   * @param place the entry that sent them, as it was read
+   * @param place the sequence number of the entry that sent the version the user read
    */
   record AnswerMinutes(long place, boolean confirms, String reason) implements OnMinutes {}
 
@@ -445,21 +454,25 @@ public sealed interface Command {
 
   record Depart(PersonId person) implements OnMeeting {}
 
-  /** Somebody who is there is from now on there otherwise: both are recorded, or neither is. */
+  /**
+   * Changes how a current attendee attends. The departure and new arrival are recorded atomically.
+   */
   record AttendOtherwise(Arrive as) implements OnMeeting {}
 
-  /** An interest in an item, which is a conflict of interest in its case. */
+  /** Declares an interest in an item, which is also a conflict of interest in its case. */
   record DeclareInterest(String item, PersonId person) implements OnMeeting {}
 
-  /** Invite somebody to one item, who sees that item by it and no other. */
+  /** Invites a person to one item. The invitation gives access to that item only. */
   record Invite(String item, PersonId person) implements OnMeeting {}
 
   record EndInvitation(String item, PersonId person) implements OnMeeting {}
 
-  /** Somebody who is there takes the chair. */
+  /** Records that an attendee takes the chair. */
   record TakeChair(PersonId person) implements OnMeeting {}
 
-  /** The body decides an item. Without votes nobody's ballot was taken. */
+  /**
+   * Records the body's decision on an item. An empty list of votes means that no ballot was taken.
+   */
   record DecideItem(
       String item,
       String option,
@@ -468,28 +481,30 @@ public sealed interface Command {
       Optional<Long> adopts)
       implements OnMeeting {}
 
-  /** The body does not agree on an item: it goes up the ladder. */
+  /** Records that the body cannot agree on an item, which starts the escalation path. */
   record DisagreeOnItem(String item, String reason, List<Vote> votes) implements OnMeeting {}
 
-  /** Take back an arrival that was wrong, by its place in the body's journal. */
+  /** Withdraws an incorrect arrival, identified by its sequence number in the body's journal. */
   record CorrectAttendance(long place) implements OnMeeting {}
 
   /**
-   * Say that a person is known here by this name.
+   * Sets a person's name in the partnership.
    *
-   * @param address their work email address; empty text: none any more; absent: as it was
+   * @param address the work email address; an empty string removes it, and an absent value leaves
+   *     it unchanged
    */
   record NamePerson(PersonId person, String name, Optional<String> address) implements OnPeople {
-    /** Nothing is said of their address. */
+    /** Creates the command without changing the email address. */
     public NamePerson(PersonId person, String name) {
       this(person, name, Optional.empty());
     }
   }
 
   /**
-   * Invite somebody who is not known here, and say what they are to hold once they have come in.
+   * Invites a new person and specifies the appointment they get on accepting.
    *
-   * @param handOver whether whoever invites them gets the link to hand over, and no mail is sent
+   * @param handOver whether the inviter receives the link to pass on, instead of an email being
+   *     sent
    */
   record InvitePerson(
       String name,
@@ -503,13 +518,13 @@ public sealed interface Command {
       boolean handOver)
       implements OnPeople {}
 
-  /** Send somebody who has not come in another link, which ends the one before. */
+  /** Issues a new link for a pending invitation, which invalidates the previous one. */
   record InviteAgain(PersonId person, boolean handOver) implements OnPeople {}
 
-  /** Take back the invitation of somebody who has not come in. */
+  /** Withdraws a pending invitation. */
   record WithdrawInvitation(PersonId person) implements OnPeople {}
 
-  /** Come in by the link of an invitation, as whoever is signed in. */
+  /** Accepts an invitation as the signed-in user. */
   record ComeIn(PersonId invited) implements Command {}
 
   /**
@@ -522,49 +537,49 @@ public sealed interface Command {
   record DeclineAccount(long request, boolean handOver) implements OnPeople {}
 
   /**
-   * Say how somebody is reached. What is left out is so no more. Everybody says it of themself, the
-   * business unit of all.
+   * Sets a person's contact details and cover. Omitted values are cleared. Users may set their own,
+   * and the business unit anyone's.
    */
   record SayHowToReach(PersonId person, Optional<String> telephone, Optional<Covering> cover)
       implements OnPeople {}
 
-  /** A command on the mails that tell people what is theirs. */
+  /** A command on email notifications. */
   sealed interface OnMail extends Command {}
 
-  /** Get one mail a day, or each by itself. */
+  /** Chooses between a daily digest and individual emails. */
   record ChooseMail(boolean daily) implements OnMail {}
 
-  /** Send a mail again that did not go out, by its id. */
+  /** Retries a failed email, identified by its id. */
   record SendAgain(String mail) implements OnMail {}
 
-  /** A command on the programs that are told when a case changes. */
+  /** A command on the webhooks that are notified when a case changes. */
   sealed interface OnCallbacks extends Command {}
 
   /**
-   * Have a program told of changes of cases that open for whoever asks.
+   * Registers a webhook for changes to the cases the caller can access.
    *
-   * @param kinds of which changes, by code; none: of all
+   * @param kinds the codes of the change kinds; empty means all
    */
   record TellProgram(String address, Set<String> kinds) implements OnCallbacks {
-    /** Its address may hold what lets somebody in there. */
+    /** Omits the URL, which may contain credentials. */
     @Override
     public String toString() {
       return "TellProgram" + kinds;
     }
   }
 
-  /** Give a program another secret. The one before holds for one more day. */
+  /** Rotates a webhook's secret. The old secret remains valid for one day. */
   record RenewCallbackSecret(String callback) implements OnCallbacks {}
 
   record TellProgramNoMore(String callback) implements OnCallbacks {}
 
-  /** Tell a program again of a change that did not get through, by its id. */
+  /** Retries a failed webhook message, identified by its id. */
   record TellProgramAgain(String change) implements OnCallbacks {}
 
   /**
-   * Let a person hold something, with what is declared of them.
+   * Appoints a person, with the declarations made about them.
    *
-   * @param until the last day, still held on it
+   * @param until the last day, inclusive
    */
   record Appoint(
       PersonId person,
@@ -576,10 +591,10 @@ public sealed interface Command {
       implements OnPeople {}
 
   /**
-   * End an appointment.
+   * Ends an appointment.
    *
-   * @param until the last day, still held on it; empty: at once
-   * @param reason what is to be said besides
+   * @param until the last day, inclusive; if empty, it ends immediately
+   * @param reason an optional explanation
    */
   record EndAppointment(
       String appointment,
@@ -588,43 +603,44 @@ public sealed interface Command {
       Optional<String> reason)
       implements OnPeople {}
 
-  /** Take back an entry about an appointment that was wrong, by its place. */
+  /** Withdraws an incorrect appointment entry, identified by its sequence number. */
   record WithdrawAppointment(long place, String reason) implements OnPeople {}
 
-  /** A command on the days that a partnership does not work. */
+  /** A command on a partnership's office closure days. */
   sealed interface OnDays extends Command {}
 
   /**
-   * Close a day, or all days of a period.
+   * Closes a day or a range of days.
    *
    * @param until the last day
-   * @param name why, for everybody to read
+   * @param name the reason, visible to all users
    */
   record CloseDays(LocalDate from, LocalDate until, String name) implements OnDays {}
 
-  /** Take back that days were closed, by the place of the entry. */
+  /** Reopens closed days, identified by the entry's sequence number. */
   record OpenDays(long place, String reason) implements OnDays {}
 
   /**
-   * Answer as the second person to what waits for one, by its place; or give up what one entered.
+   * Approves or rejects a pending closure change as the second person, or abandons one's own
+   * request. The closure is identified by its sequence number.
    */
   record AnswerDays(long place, boolean agrees, Optional<String> reason) implements OnDays {}
 
   /** A command on a draft of a partnership's policy. */
   sealed interface OnPolicy extends Command {}
 
-  /** A command on a version of the policy, from the day it is sent for approval. */
+  /** A command on a policy version, from its submission for approval onwards. */
   sealed interface OnVersion extends Command {}
 
   /**
-   * Begin a draft. It is the only one that is open.
+   * Starts a draft, which becomes the only open one.
    *
-   * @param version the published version to begin with; empty: the one in force
-   * @param text a text to begin with instead, such as a template
+   * @param version the published version to start from; if empty, the one in force
+   * @param text a text to start from instead, such as a template
    */
   record BeginDraft(Optional<Integer> version, Optional<String> text) implements OnPolicy {}
 
-  /** Begin a draft with a template that ships with the service. It is the only one that is open. */
+  /** Starts a draft from a bundled template. It becomes the only open draft. */
   record BeginWithTemplate(String template) implements OnPolicy {}
 
   /**
@@ -635,29 +651,29 @@ public sealed interface Command {
   record BeginWithBundledVersion(int version) implements OnPolicy {}
 
   /**
-   * Write a new text of a draft, with the examples beside it.
+   * Saves a new revision of a draft and its examples.
    *
-   * @param seen the revision that the text was made from
+   * @param seen the revision on which the text is based
    */
   record ReviseDraft(String draft, int seen, String text, String examples) implements OnPolicy {}
 
-  /** Take back what one revision of a draft changed, and nothing else. */
+  /** Reverts the changes of one revision of a draft, and nothing else. */
   record UndoRevision(String draft, int revision) implements OnPolicy {}
 
   /**
-   * Take back what one revision of a draft changed, and what was changed in the same parts since.
+   * Reverts the changes of one revision of a draft, and any later changes to the same sections.
    *
-   * @param upTo the newest revision, which was seen before that was asked for
+   * @param upTo the newest revision that the user had seen
    */
   record UndoUpTo(String draft, int revision, int upTo) implements OnPolicy {}
 
-  /** Leave a draft for later, so that another can be begun. */
+  /** Sets a draft aside so that another can be started. */
   record SetDraftAside(String draft) implements OnPolicy {}
 
   /**
-   * Remove drafts that were set aside, with all that was written in them.
+   * Deletes drafts that were set aside, with all their revisions.
    *
-   * @param drafts each with its newest revision when that was decided; 0 where nobody looked
+   * @param drafts the newest revision of each draft when the user decided; 0 if it was not viewed
    */
   record ThrowAwayDrafts(Map<String, Integer> drafts) implements OnPolicy {
     public ThrowAwayDrafts {
@@ -665,54 +681,54 @@ public sealed interface Command {
     }
   }
 
-  /** Go on with a draft that was set aside. */
+  /** Resumes a draft that was set aside. */
   record TakeUpDraft(String draft) implements OnPolicy {}
 
   /**
-   * Make a draft's changes on the version in force.
+   * Rebases a draft onto the version in force.
    *
-   * @param keeps whether the draft keeps its own where both changed one part; empty: ask
+   * @param keeps whether the draft's side wins a merge conflict; if empty, the user is asked
    */
   record UpdateDraft(String draft, Optional<Boolean> keeps) implements OnPolicy {}
 
   /**
-   * Make a draft's changes on the version that comes next, as whoever asks was shown: the draft may
-   * be meant for a day between two versions.
+   * Rebases a draft onto the next version, as shown to the caller. This allows for a draft intended
+   * for a date between two versions.
    */
   record UpdateDraftTo(String draft, Optional<Boolean> keeps, int version) implements OnPolicy {}
 
   /**
-   * Send a draft for approval as the next version.
+   * Submits a draft for approval as the next version.
    *
-   * @param seen the revision that is to be sent
-   * @param from the day from which it is to hold
-   * @param summary what has changed, in the partnership's words
+   * @param seen the revision to submit
+   * @param from the effective date
+   * @param summary the partnership's summary of the changes
    */
   record SendDraft(String draft, int seen, LocalDate from, String summary) implements OnVersion {}
 
   /**
-   * Send a text for approval that is kept elsewhere, without a draft that anybody writes in.
+   * Submits an externally maintained policy text for approval, without an editable draft.
    *
-   * @param examples those beside it; empty: they stay as they are
-   * @param undoes whether it may undo what later versions changed
+   * @param examples the accompanying examples; if empty, they are unchanged
+   * @param undoes whether the text may revert changes made by later versions
    */
   record ProposeText(
       String text, Optional<String> examples, LocalDate from, String summary, boolean undoes)
       implements OnVersion {}
 
   /**
-   * Approve the version that waits.
+   * Approves the pending version.
    *
-   * @param text SHA-256 of the text that they read, in hex
+   * @param text the SHA-256, in hex, of the text that the approver read
    */
   record ApproveVersion(int version, String text) implements OnVersion {}
 
-  /** Return the version that waits, to be changed. */
+  /** Returns the pending version for changes. */
   record ReturnVersion(int version, String text, String reason) implements OnVersion {}
 
-  /** Withdraw a published version before its day. */
+  /** Withdraws a published version before its effective date. */
   record WithdrawVersion(int version, String reason) implements OnVersion {}
 
-  /** Confirm how the version in force reads a rule whose source is unclear. */
+  /** Confirms the current version's interpretation of a rule whose source is unclear. */
   record ConfirmReading(String rule) implements OnVersion {}
 }

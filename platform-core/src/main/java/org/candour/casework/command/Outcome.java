@@ -3,24 +3,24 @@ package org.candour.casework.command;
 import java.util.List;
 import org.candour.rule.Reason;
 
-/** What became of a command. Nothing is half applied. */
+/** The result of a command. Commands are atomic. */
 public sealed interface Outcome<T> {
-  /** Written. */
+  /** The command succeeded. */
   record Done<T>(T now) implements Outcome<T> {}
 
-  /** Refused, with every reason; the refusal itself was recorded. */
+  /** The command was refused, with every reason. The refusal itself is recorded. */
   record Refused<T>(List<Reason> reasons) implements Outcome<T> {
     public Refused {
       reasons = List.copyOf(reasons);
     }
   }
 
-  /** There is no such thing for this person. It does not say whether it exists elsewhere. */
+  /** The target does not exist for this user. This does not reveal whether it exists for others. */
   record NotFound<T>(String what) implements Outcome<T> {}
 
-  /** It changed since the person looked: here is how it is now. */
+  /** The target changed after the user read it. Carries the current state. */
   record Changed<T>(T now) implements Outcome<T> {}
 
-  /** This idempotency key was used for something else. */
+  /** The idempotency key was already used for a different request. */
   record KeyReused<T>() implements Outcome<T> {}
 }

@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import org.candour.time.Civil;
 
-/** Days from the first to the last, both included, in London. */
+/** An inclusive range of dates in London time. */
 public record Period(LocalDate from, LocalDate to) {
   /**
-   * A period that ends no earlier than it begins.
+   * Validates the range.
    *
-   * @throws IllegalArgumentException when the last comes before the first
+   * @throws IllegalArgumentException if the last day is before the first
    */
   public Period {
     if (to.isBefore(from)) {
@@ -17,12 +17,11 @@ public record Period(LocalDate from, LocalDate to) {
     }
   }
 
-  /** The twelve months up to a day. */
+  /** Returns the twelve months ending on the given day. */
   public static Period yearTo(LocalDate day) {
     return new Period(day.minusYears(1).plusDays(1), day);
   }
 
-  /** Whether a day is in it. */
   public boolean covers(LocalDate day) {
     return !day.isBefore(from) && !day.isAfter(to);
   }
@@ -31,7 +30,7 @@ public record Period(LocalDate from, LocalDate to) {
     return Civil.startOf(from);
   }
 
-  /** The first instant after it. */
+  /** Returns the first instant after the range. */
   public Instant end() {
     return Civil.endOf(to);
   }

@@ -26,15 +26,17 @@ import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PersonId;
 
 /**
- * The names under which the record is stored. What is called otherwise in Java keeps its name here:
- * a stored name never changes. Parts stand in their order in Java.
+ * The serialised names of journal types and their record components.
+ *
+ * <p>A stored name never changes, even if the Java type or component is renamed. Component names
+ * are listed in declaration order.
  */
 public final class StoredNames {
   private static final Map<Class<?>, String> TYPES = new HashMap<>();
   private static final Map<Class<?>, Map<String, String>> PARTS = new HashMap<>();
 
   static {
-    // --- what happened ---
+    // --- events ---
     name(Happening.CaseOpened.class, "case-opened", "reference");
     name(Happening.FactsRecorded.class, "facts-recorded", "answers");
     name(Happening.ReviewOpened.class, "review-opened", "review type agency answers");
@@ -169,13 +171,13 @@ public final class StoredNames {
     name(Value.NotKnown.class, "not-known", "");
     name(Value.Erased.class, "erased", "");
 
-    // --- what an appointment gives ---
+    // --- holdings ---
     name(HoldsPost.class, "holds-post", "post");
     name(HoldsSeat.class, "holds-seat", "body seat");
     name(Deputises.class, "deputises", "body seat");
     name(WorksFor.class, "works-for", "agency");
 
-    // --- their parts ---
+    // --- nested types ---
     name(EntryContent.class, "stamp what verdict");
     name(PersonId.class, "value");
     name(Happening.Erasure.class, "place field value");
@@ -194,7 +196,7 @@ public final class StoredNames {
     name(SamplingFrame.class, "from to concept");
     name(Command.AgreeActions.Agreed.class, "what agency person by");
 
-    // --- requests, by which one is known that is sent again ---
+    // --- commands, serialised to recognise a repeated request ---
     name(Command.Refer.class, "Refer", "type agency facts answers");
     name(Command.CallMeeting.class, "CallMeeting", "body startsAt mode");
     name(Command.OpenReview.class, "OpenReview", "type agency facts answers");
@@ -313,12 +315,12 @@ public final class StoredNames {
 
   private StoredNames() {}
 
-  /** The stored name of a kind of entry, value, holding or request. */
+  /** Returns the stored name of an event, value, holding or command type. */
   public static String of(Class<?> type) {
     return known(TYPES, type);
   }
 
-  /** The stored name of a part that Java calls so. */
+  /** Returns the stored name of a record component, given its Java name. */
   public static String part(Class<?> type, String part) {
     return known(known(PARTS, type), part);
   }

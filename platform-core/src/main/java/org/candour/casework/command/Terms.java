@@ -5,11 +5,12 @@ import org.candour.journal.Basis;
 import org.candour.time.When;
 
 /**
- * The terms under which a command is given.
+ * The options that accompany a command.
  *
- * @param happened when it happened; empty: now
- * @param why the reason for going against a rule that asks for one
- * @param seen the tag of the view the person acted on; empty: the act rests on nothing seen
+ * @param happened when the event took place; empty means now
+ * @param why the reason for overriding a rule that requires one
+ * @param seen the version tag of the view the user acted on, for optimistic locking; empty if there
+ *     was none
  * @param key the idempotency key, scoped to partnership, person and operation
  */
 public record Terms(
@@ -18,13 +19,13 @@ public record Terms(
     Optional<String> why,
     Optional<String> seen,
     Optional<String> key) {
-  /** An act, now. */
+  /** Returns the options for an act performed now. */
   public static Terms now() {
     return new Terms(
         Basis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** The same, resting on this view. */
+  /** Returns a copy with the given version tag. */
   public Terms having(String tag) {
     return new Terms(basis, happened, why, Optional.of(tag), key);
   }

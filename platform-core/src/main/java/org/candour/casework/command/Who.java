@@ -3,5 +3,8 @@ package org.candour.casework.command;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Who asks, and under which partnership: fixed once at the edge and passed to every call. */
+/**
+ * The calling user and their partnership (the tenant). It is established once per request and
+ * passed to every call.
+ */
 public record Who(PartnershipId partnership, PersonId person) {}

@@ -1,4 +1,4 @@
-/** What somebody asks to be done, on what terms, and what came of it. */
+/** Commands, their options and their outcomes. */
 @NullMarked
 package org.candour.casework.command;
 

@@ -23,12 +23,12 @@ import org.candour.journal.Happening.FileAttached;
 import org.candour.journal.Happening.MeetingFileAttached;
 import org.candour.journal.StepOf;
 
-/** One file on its way into a journal. */
+/** Validates and records the attachment of one file in a journal. */
 record Attaching(CommandRunner runner, QueryRunner queries, Who who, Where where, Terms terms) {
-  /** Stands for the file while it is only asked whether one may be attached. */
+  /** A placeholder file, used to check permission before the upload is read. */
   private static final Intake.Taken NOTHING = new Intake.Taken("", "", "", 0, "", "");
 
-  /** Whether it would be written now. */
+  /** Returns whether the attachment would be accepted now. */
   boolean may(Optional<Long> replaces) {
     try {
       return queries
@@ -44,12 +44,12 @@ record Attaching(CommandRunner runner, QueryRunner queries, Who who, Where where
     }
   }
 
-  /** Why it would not be, said and recorded like every refusal. */
+  /** Returns the refusal, and records it like any other. */
   Outcome<Optional<Long>> refused(Optional<Long> replaces) {
     return attach(NOTHING, replaces);
   }
 
-  /** Answers with the place of the entry; with none where the same was sent before. */
+  /** Returns the sequence number of the entry, or empty if the request repeats an earlier one. */
   Outcome<Optional<Long>> attach(Intake.Taken taken, Optional<Long> replaces) {
     return runner.write(
         who,
@@ -85,7 +85,7 @@ record Attaching(CommandRunner runner, QueryRunner queries, Who who, Where where
     }
   }
 
-  /** Answers with the place of the entry. */
+  /** Returns the sequence number of the new entry. */
   private long write(Change change, Intake.Taken taken, Optional<Long> replaces) {
     if (taken.equals(NOTHING)) {
       judge(change, taken, replaces);

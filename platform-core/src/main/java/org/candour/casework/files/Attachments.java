@@ -33,8 +33,8 @@ import org.candour.journal.Entry;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Files that belong to a case, to a step of one, or to a meeting: to attach, to list, to open and
- * to erase. Each is for those who may see the answer that it belongs to.
+ * Attaches, lists, opens and erases the files of a case, step or meeting. A file is visible to the
+ * users who may see the answer it belongs to.
  */
 @ApplicationScoped
 public class Attachments {
@@ -43,7 +43,7 @@ public class Attachments {
   private final CommandRunner runner;
   private final QueryRunner queries;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Attachments() {
     this.store = null;
@@ -61,10 +61,10 @@ public class Attachments {
   }
 
   /**
-   * Attaches a file as it comes. Whether somebody may is asked before it is read and once more when
-   * it has come.
+   * Attaches a file from a stream. Permission is checked before reading it and again once it has
+   * been received.
    *
-   * @throws IOException when it breaks off; nothing is kept of it
+   * @throws IOException if the upload is interrupted, in which case nothing is stored
    */
   public Outcome<FileView> attach(Who who, Where where, SentFile sent, Terms terms)
       throws IOException {
@@ -72,7 +72,7 @@ public class Attachments {
     if (!attaching.may(sent.replaces())) {
       return Outcomes.as(attaching.refused(sent.replaces()), none -> Optional.empty());
     }
-    if (sent.length() > vault.largest()) { // none of it is read
+    if (sent.length() > vault.largest()) { // rejected without reading any of it
       Unfit unfit = Unfit.tooLarge(FileName.of(sent.name()), vault.largest());
       return new Outcome.Refused<>(List.of(unfit.reason()));
     }
@@ -92,7 +92,10 @@ public class Attachments {
     }
   }
 
-  /** Sent twice under one key, refused after all, or failed: the file belongs to no entry. */
+  /**
+   * Deletes the upload if no entry refers to it, because the request was a duplicate, was refused
+   * or failed.
+   */
   private void removeUnlessAttached(Who who, String id) {
     store
         .untilDone(tx -> tx.files().find(who.partnership(), id))
@@ -100,7 +103,7 @@ public class Attachments {
         .ifPresent(new FileRemoval(who.partnership(), store, vault)::remove);
   }
 
-  /** What was attached just now, or before under the same key. */
+  /** Finds the file that was just attached, or attached earlier under the same idempotency key. */
   private Optional<FileView> at(Who who, Where where, Optional<Long> place, String hash) {
     return list(who, where)
         .flatMap(
@@ -111,8 +114,8 @@ public class Attachments {
   }
 
   /**
-   * All files of the case or the meeting that somebody may see; empty when it does not open for
-   * them. The reading is recorded.
+   * Lists the files of a case or meeting that the user may see, and logs the access. Empty if they
+   * have no access.
    */
   public Optional<FilesView> list(Who who, Where where) {
     return where instanceof Where.AtMeeting meeting
@@ -153,9 +156,9 @@ public class Attachments {
   }
 
   /**
-   * The files that these entries of a journal attach.
+   * Returns the files attached by the given entries.
    *
-   * @param journal as somebody may see it
+   * @param journal the entries, filtered to what the user may see
    */
   public static List<FileView> files(Request request, String subject, List<Entry> journal) {
     Map<String, FileRow> rows =
@@ -166,8 +169,8 @@ public class Attachments {
   }
 
   /**
-   * One file, an earlier version too; empty when there is none that opens for whoever asks. That it
-   * was opened is recorded.
+   * Opens a file, which may be an earlier version, and logs the access. Empty if there is no such
+   * file that the caller may open.
    */
   public Optional<OpenedFile> open(Who who, Where where, String id) {
     return list(who, where)
@@ -210,9 +213,10 @@ public class Attachments {
   }
 
   /**
-   * Erases a file for good, with its name and its hash. That there was one stays in the record.
+   * Irreversibly erases a file with its name and hash. The journal still shows that a file was
+   * attached.
    *
-   * @param place the entry that attached it
+   * @param place the sequence number of the entry that attached it
    */
   public Outcome<FilesView> erase(Who who, Where where, long place, String reason, Terms terms) {
     Command.Erase erase =

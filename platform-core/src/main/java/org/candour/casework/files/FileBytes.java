@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.apache.pdfbox.io.RandomAccessRead;
 import org.apache.pdfbox.io.RandomAccessReadView;
 
-/** The bytes of a kept file by their place. One piece of it is in memory. */
+/** Random access to a stored file, with one chunk in memory at a time. */
 final class FileBytes implements RandomAccessRead {
   private final long length;
   private final Pieces pieces;
@@ -13,7 +13,7 @@ final class FileBytes implements RandomAccessRead {
   private long at;
   private boolean closed;
 
-  /** Where the pieces come from. */
+  /** Supplies decrypted chunks by number. */
   interface Pieces {
     byte[] open(int number) throws IOException;
   }

@@ -11,11 +11,11 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The keys of the partnerships, by which the key of each file is sealed. They follow from one
- * secret that is kept outside the database.
+ * Derives the per-partnership keys that wrap each file's key. They come from one master secret held
+ * outside the database.
  */
 public record FileKeys(Octets secret) {
-  /** The shortest secret, in bytes. */
+  /** The minimum length of the secret, in bytes. */
   public static final int SHORTEST = 32;
 
   public FileKeys {
@@ -24,17 +24,17 @@ public record FileKeys(Octets secret) {
     }
   }
 
-  /** By the secret in this file, written as Base64. */
+  /** Loads the Base64-encoded secret from a file. */
   public static FileKeys read(Path file) throws IOException {
     return new FileKeys(Octets.of(Base64.getMimeDecoder().decode(Files.readAllBytes(file))));
   }
 
-  /** The key of one partnership. */
+  /** Returns a partnership's key. */
   public SecretKey of(PartnershipId p) {
     return new PartnershipKeys(secret).of(p, "files");
   }
 
-  /** Whether a file was sealed by these, as the key that is kept beside it says. */
+  /** Returns whether these keys can unwrap a file's stored key. */
   public boolean opens(PartnershipId p, String file, Octets sealedKey) {
     try {
       FileSeal.of(file, sealedKey, of(p));

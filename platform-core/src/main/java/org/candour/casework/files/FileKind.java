@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The kinds of file that are taken, known by their first bytes, whatever name they come under. */
+/** The accepted file types, detected from magic bytes rather than the file name. */
 public enum FileKind {
   PDF("application/pdf", "%%EOF", "pdf"),
   JPEG("image/jpeg", "", "jpg", "jpeg"),
@@ -33,7 +33,7 @@ public enum FileKind {
   MAIL("message/rfc822", "", "eml"),
   TEXT("text/plain", "", "txt", "csv");
 
-  /** As people know them. */
+  /** The accepted types, as listed to users. */
   static final String TAKEN =
       "PDF, Word, Excel, PowerPoint, OpenDocument, pictures (JPEG, PNG, GIF, TIFF, HEIC), e-mails"
           + " and plain text";
@@ -42,10 +42,15 @@ public enum FileKind {
   private static final String ZIP = "PK\3\4";
   private static final String OLD = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
 
-  /** In what a new Office file with a password is packed, which looks like an old one. */
+  /**
+   * The stream name that marks a password-protected OOXML file, which uses the legacy OLE
+   * container.
+   */
   private static final String LOCKED_OFFICE = wide("EncryptedPackage");
 
-  /** What only those have that open: an e-mail, and what the older programs wrote. */
+  /**
+   * Stream names found only in readable OLE files: Outlook messages and legacy Office documents.
+   */
   private static final List<String> OPENS =
       List.of(
           wide("__properties_version1.0"),
@@ -67,7 +72,10 @@ public enum FileKind {
     return type;
   }
 
-  /** Whether a file whose last bytes are these came to its end. */
+  /**
+   * Returns whether the final bytes contain the type's end marker, showing that the file is
+   * complete.
+   */
   boolean ends(byte[] last) {
     return end.isEmpty() || new String(last, StandardCharsets.ISO_8859_1).contains(end);
   }
@@ -76,7 +84,7 @@ public enum FileKind {
     return List.of(endings.split(" ", -1));
   }
 
-  /** The name with an ending that says what the file is. */
+  /** Returns the name with an extension that matches the detected type. */
   String named(String name) {
     return endings().contains(ending(name)) ? name : name + "." + endings().get(0);
   }
@@ -85,7 +93,7 @@ public enum FileKind {
     return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }
 
-  /** Whether something in this piece of a file says that it may ask for a password. */
+  /** Returns whether the chunk contains a marker of possible password protection. */
   boolean mayBeLocked(byte[] piece, int length) {
     String says = this == PDF ? "/Encrypt" : this == OLD_OFFICE ? LOCKED_OFFICE : "";
     return !says.isEmpty()
@@ -93,8 +101,8 @@ public enum FileKind {
   }
 
   /**
-   * Whether something in this piece of an older Office file says that it opens, whatever else says
-   * that it may be locked: that stands in a file within it, such as one attached to an e-mail.
+   * Returns whether a chunk of an OLE file shows that it is readable. Any encryption marker then
+   * belongs to an embedded file, such as an email attachment.
    */
   boolean opens(byte[] piece, int length) {
     return this == OLD_OFFICE
@@ -102,12 +110,12 @@ public enum FileKind {
             .anyMatch(new String(piece, 0, length, StandardCharsets.ISO_8859_1)::contains);
   }
 
-  /** As these files write their names: two bytes a letter. */
+  /** Encodes a name as UTF-16LE, as OLE files do. */
   private static String wide(String name) {
     return new String(name.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
   }
 
-  /** What a file is that begins like this; nothing when it is none that is taken. */
+  /** Detects the type from a file's first bytes. Empty if the type is not accepted. */
   public static Optional<FileKind> of(byte[] start, int length, String name) {
     String begins = new String(start, 0, length, StandardCharsets.ISO_8859_1);
     if (begins.startsWith(ZIP)) {
@@ -122,7 +130,7 @@ public enum FileKind {
         .or(() -> text(start, length, name));
   }
 
-  /** Whether it is an Office file that only a password opens. */
+  /** Returns whether the bytes start a password-protected Office file. */
   public static boolean isLocked(byte[] start, int length) {
     String begins = new String(start, 0, length, StandardCharsets.ISO_8859_1);
     return begins.startsWith(OLD) && begins.contains(LOCKED_OFFICE);
@@ -141,7 +149,7 @@ public enum FileKind {
     };
   }
 
-  /** Office files are archives: what is in them tells them apart. */
+  /** Distinguishes the ZIP-based office formats by their entries. */
   private static Optional<FileKind> packed(String start) {
     if (start.contains("mimetypeapplication/vnd.oasis.opendocument.text")) {
       return Optional.of(ODT);
@@ -159,7 +167,9 @@ public enum FileKind {
                 : start.contains("ppt/") ? Optional.of(POWERPOINT) : Optional.empty();
   }
 
-  /** Text has no control signs but for what divides lines and columns. */
+  /**
+   * Detects plain text, which has no control characters other than tabs and line or page breaks.
+   */
   private static Optional<FileKind> text(byte[] start, int length, String name) {
     boolean wide = length > 1 && (start[0] & 0xff) + (start[1] & 0xff) == 0xff + 0xfe;
     for (int i = 0; i < length && !wide; i++) {

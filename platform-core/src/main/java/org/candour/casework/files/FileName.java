@@ -2,18 +2,18 @@ package org.candour.casework.files;
 
 import java.text.Normalizer;
 
-/** The name under which a file came, in any script, made harmless. */
+/** Sanitises the name of an uploaded file, in any script. */
 final class FileName {
   private static final int LONGEST = 150;
 
-  /** Of a file that came under none. */
+  /** The name given to a file that has none. */
   private static final String NONE = "File";
 
   private FileName() {}
 
   /**
-   * The last part of a path, without signs that steer instead of being read, such as those that
-   * turn the order of letters round and make "exe.pdf" of "fdp.exe".
+   * Returns the last path segment without control or format characters, such as the bidirectional
+   * overrides that make "fdp.exe" display as "exe.pdf".
    */
   static String of(String sent) {
     String last = sent.substring(Math.max(sent.lastIndexOf('/'), sent.lastIndexOf('\\')) + 1);
@@ -28,7 +28,8 @@ final class FileName {
 
   private static boolean isRead(int sign) {
     int type = Character.getType(sign);
-    boolean joins = sign == 0x200c || sign == 0x200d; // between letters of Persian and Hindi
+    boolean joins =
+        sign == 0x200c || sign == 0x200d; // zero-width joiners, needed in Persian and Hindi
     return joins
         || (type != Character.CONTROL
             && type != Character.FORMAT
@@ -38,7 +39,7 @@ final class FileName {
             && "<>:\"|?*".indexOf(sign) < 0);
   }
 
-  /** The ending stays. */
+  /** Truncates the name, keeping the extension. */
   private static String shortened(String name) {
     int signs = name.codePointCount(0, name.length());
     if (signs <= LONGEST) {

@@ -9,11 +9,11 @@ import org.candour.casework.store.files.FileRow;
 import org.candour.casework.store.files.PieceStore;
 import org.candour.tenancy.PartnershipId;
 
-/** Removes what is kept of files that were erased, or that no entry attached. */
+/** Deletes the stored data of files that were erased or never attached. */
 record FileRemoval(PartnershipId p, Store store, Vault vault) {
   private static final Logger LOG = Logger.getLogger(FileRemoval.class.getName());
 
-  /** What is left over when a store outside does not answer is tried again later. */
+  /** Deletes a file. If the external store is unavailable, the remainder is retried later. */
   void remove(FileRow row) {
     remove(row.id(), row.outside(), row.pieces());
   }

@@ -19,8 +19,8 @@ import org.candour.casework.store.files.PieceStore;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What is done to files behind the pages, on one node at a time: those that no scanner has looked
- * at are shown to it again, and what nobody needs is removed.
+ * Background file maintenance, run on one node at a time. It rescans files that have not been
+ * virus-scanned and deletes orphaned ones.
  */
 @ApplicationScoped
 public class FileRounds {
@@ -28,14 +28,14 @@ public class FileRounds {
   private static final String LEASE = "files";
   private static final int MOST = 50;
 
-  /** An upload takes hours at most; what was begun before has broken off. */
+  /** An upload takes hours at most, so one older than this was abandoned. */
   private static final Duration BROKEN_OFF = Duration.ofDays(1);
 
   private final Store store;
   private final Vault vault;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected FileRounds() {
     this.store = null;
@@ -50,7 +50,7 @@ public class FileRounds {
     this.clock = clock;
   }
 
-  /** One round over all partnerships, unless another node has it. */
+  /** Runs once over all partnerships, unless another node holds the lease. */
   public void turn(String node, Duration lease) {
     if (store.untilDone(tx -> tx.leases().tryLease(LEASE, node, lease))) {
       store.untilDone(tx -> tx.partnerships().all()).stream()
@@ -68,7 +68,7 @@ public class FileRounds {
       List<FileRow> waiting = store.untilDone(tx -> tx.files().unscanned(p, MOST));
       for (FileRow row : waiting) {
         if (!look(p, row, vault.scanner().get())) {
-          return; // it does not answer: the rest would wait for nothing
+          return; // the scanner is unreachable, so skip the rest
         }
       }
     }
@@ -99,7 +99,7 @@ public class FileRounds {
         Scan said = answer.found().isPresent() ? Scan.HARMFUL : Scan.CLEAN;
         store.untilDone(tx -> tx.files().scanned(p, row.id(), said));
       }
-      return look.reached(); // one that is too large for it keeps no other waiting
+      return look.reached(); // a file too large for the scanner must not block the others
     } catch (IOException | GeneralSecurityException e) {
       LOG.log(Level.WARNING, "a file could not be read for the scanner", e);
       return true;

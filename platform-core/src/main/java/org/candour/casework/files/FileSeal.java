@@ -12,9 +12,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.candour.proof.Octets;
 
 /**
- * Seals a file piece by piece with a key of its own (AES-256-GCM), so that the number of a piece
- * serves as nonce. Each piece says of which file it is, its number and whether it is the last: none
- * can be moved, left out or cut off unseen.
+ * Encrypts a file in chunks with AES-256-GCM.
+ *
+ * <p>Each file has its own key, so the chunk number can serve as the nonce. The associated data
+ * holds the file id, chunk number and a last-chunk flag, so reordering, omission and truncation are
+ * detected.
  */
 final class FileSeal {
   private static final String AES = "AES";
@@ -32,12 +34,12 @@ final class FileSeal {
     this.file = file;
   }
 
-  /** With a new key, for a new file. */
+  /** Creates a cipher with a new random key, for a new file. */
   static FileSeal begun(String file) {
     return new FileSeal(new SecretKeySpec(random(KEY), AES), file);
   }
 
-  /** With the key that was kept beside the file. */
+  /** Creates a cipher by unwrapping the key stored with the file. */
   static FileSeal of(String file, Octets sealedKey, SecretKey partnership)
       throws GeneralSecurityException {
     byte[] kept = sealedKey.array();
@@ -47,7 +49,7 @@ final class FileSeal {
     return new FileSeal(new SecretKeySpec(key, AES), file);
   }
 
-  /** The key as it is kept beside the file. Without it nothing of the file can be read. */
+  /** Returns the wrapped key that is stored with the file. The file cannot be read without it. */
   Octets sealedKey(SecretKey partnership) throws GeneralSecurityException {
     byte[] nonce = random(NONCE);
     Cipher seal = gcm(Cipher.ENCRYPT_MODE, partnership, nonce, "key of " + file);
@@ -60,7 +62,7 @@ final class FileSeal {
     byte[] sealed = new byte[length + TAG];
     int from = 0;
     int to = 0;
-    while (from + STEP < length) { // in one step it stays slow for long, until it is compiled
+    while (from + STEP < length) { // small updates get JIT-compiled much sooner than one large call
       to += cipher.update(piece, from, STEP, sealed, to);
       from += STEP;
     }

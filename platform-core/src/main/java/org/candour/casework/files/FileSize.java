@@ -1,13 +1,13 @@
 package org.candour.casework.files;
 
-/** The size of a file in words. */
+/** Formats file sizes for display. */
 public final class FileSize {
   private static final long KILOBYTE = 1024;
   private static final long MEGABYTE = KILOBYTE * KILOBYTE;
 
   private FileSize() {}
 
-  /** As people read it: "312 KB", "4.1 MB", "100 MB". */
+  /** Formats a size, such as "312 KB", "4.1 MB" or "100 MB". */
   public static String words(long bytes) {
     if (bytes < MEGABYTE) {
       return Math.max(1, Math.round((double) bytes / KILOBYTE)) + " KB";

@@ -18,14 +18,14 @@ import org.candour.journal.Happening.FileAttached;
 import org.candour.journal.StepOf;
 
 /**
- * A file as somebody sees it who may open it.
+ * A file as shown to a user who may open it.
  *
- * @param place the entry that attached it
- * @param of the step that it belongs to; empty for the case or meeting as a whole
- * @param name what it is called; empty once it is erased
- * @param hash SHA-256 of it, in hex; empty once it is erased
- * @param by who attached it
- * @param earlier the versions before it, the newest first
+ * @param place the sequence number of the entry that attached it
+ * @param of the step it belongs to; empty for the case or meeting as a whole
+ * @param name the file name; empty once erased
+ * @param hash the SHA-256 in hex; empty once erased
+ * @param by the name of the user who attached it
+ * @param earlier the previous versions, newest first
  */
 public record FileView(
     long place,
@@ -39,12 +39,12 @@ public record FileView(
     State state,
     List<FileView> earlier) {
 
-  /** Whether it can be opened. */
+  /** Whether the file can be opened. */
   public enum State {
     OPENS,
-    /** Nobody has looked yet for harmful content. */
+    /** Awaiting a virus scan. */
     BEING_CHECKED,
-    /** Something harmful was found in it after it came. */
+    /** A virus scan after the upload found harmful content. */
     HARMFUL,
     ERASED
   }
@@ -53,16 +53,16 @@ public record FileView(
     return file.id();
   }
 
-  /** Its size in words. */
+  /** Returns the formatted size. */
   public String size() {
     return FileSize.words(file.length());
   }
 
   /**
-   * The files that these entries attach and that stand, the newest first, each with its earlier
-   * versions. Of one that is withheld nothing is told.
+   * Returns the files attached by the given entries that are still valid, newest first, each with
+   * its previous versions. Withheld files are omitted entirely.
    *
-   * @param rows how each is kept, by its id
+   * @param rows the storage rows, by file id
    */
   static List<FileView> in(
       List<Entry> journal, Map<String, FileRow> rows, Function<String, String> names) {
@@ -98,7 +98,9 @@ public record FileView(
     return earlier;
   }
 
-  /** An entry replaces only what stood before it, so this comes to an end. */
+  /**
+   * Returns the previous version. Only earlier entries count, so following the chain terminates.
+   */
   private static Optional<KnownEntry> before(KnownEntry known, Map<Long, KnownEntry> standing) {
     return file(known)
         .replaces()

@@ -8,11 +8,11 @@ import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
 
 /**
- * The files of a case or of a meeting, as far as somebody may see them.
+ * The files of a case or meeting that a user may see.
  *
- * @param inCase the case, where they belong to one
- * @param atMeeting the meeting, where they belong to one
- * @param largest the most bytes that a file may have
+ * @param inCase the case, if the files belong to one
+ * @param atMeeting the meeting, if the files belong to one
+ * @param largest the maximum file size in bytes
  */
 public record FilesView(
     Caller caller,
@@ -21,12 +21,14 @@ public record FilesView(
     List<FileView> files,
     long largest) {
 
-  /** One of them, an earlier version too. */
+  /** Finds a file by id, including previous versions. */
   public Optional<FileView> find(String id) {
     return all().filter(file -> file.id().equals(id)).findFirst();
   }
 
-  /** The one that the entry at this place attached, an earlier version too. */
+  /**
+   * Finds a file by the sequence number of the entry that attached it, including previous versions.
+   */
   public Optional<FileView> at(long place) {
     return all().filter(file -> file.place() == place).findFirst();
   }

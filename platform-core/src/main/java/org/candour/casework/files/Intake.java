@@ -17,22 +17,22 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Takes a file in as it comes: two pieces of it are in memory, whatever its size. Nothing is kept
- * of one that is not fit or breaks off.
+ * Receives an upload as a stream, holding two chunks in memory regardless of its size. Nothing is
+ * stored if the file is rejected or the upload is interrupted.
  */
 record Intake(PartnershipId p, Store store, Vault vault) {
-  /** A piece, in bytes: well below what databases take in one statement. */
+  /** The chunk size in bytes, well below database statement size limits. */
   static final int PIECE = 256 * 1024;
 
-  /** So far from the end stands what tells that a file is whole. */
+  /** How many trailing bytes are searched for the end marker. */
   private static final int END = 66_000;
 
   /**
-   * A file that was taken in and is attached to nothing yet.
+   * A received file that is not yet attached.
    *
-   * @param name under which it came, made harmless
-   * @param hash SHA-256 of the file as it came, in hex
-   * @param sealed SHA-256 of the pieces as they are kept, in hex
+   * @param name the sanitised file name
+   * @param hash the SHA-256 of the plaintext, in hex
+   * @param sealed the SHA-256 of the encrypted chunks, in hex
    */
   record Taken(String id, String name, String type, long length, String hash, String sealed) {}
 
@@ -137,7 +137,7 @@ record Intake(PartnershipId p, Store store, Vault vault) {
         });
   }
 
-  /** The last bytes of a file, some of which may stand in the piece before the last. */
+  /** Returns the last bytes of a file, which may span the last two chunks. */
   private static byte[] end(byte[] before, byte[] last, int length) {
     int here = Math.min(length, END);
     int there = Math.min(before.length, END - here);
@@ -151,7 +151,7 @@ record Intake(PartnershipId p, Store store, Vault vault) {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** The scanner's look at the file, where one is set. */
+  /** The virus scan of the file, if a scanner is configured. */
   private record Looks(Optional<Scanner.Look> look) implements AutoCloseable {
     static Looks by(Optional<Scanner> scanner) {
       return new Looks(scanner.map(Scanner::begin));

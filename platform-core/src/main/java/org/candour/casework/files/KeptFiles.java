@@ -14,21 +14,23 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Files by their id alone: to read one for whom it was found to open already, and to keep one that
- * the service makes itself. It is sealed as attached ones are, and belongs to no entry.
+ * Reads and stores files by id, without access checks.
+ *
+ * <p>Used to read a file whose access has already been checked, and to store files that the service
+ * generates. Those are encrypted like attachments but belong to no entry.
  */
 public record KeptFiles(Store store, Vault vault) {
 
-  /** What writes a file. */
+  /** Writes a file's content. */
   @FunctionalInterface
   public interface Content {
     void writeTo(OutputStream out) throws IOException;
   }
 
   /**
-   * Writes all of a file.
+   * Writes the whole file to the stream.
    *
-   * @throws IOException when it is not there, was erased, or is not as it was kept
+   * @throws IOException if the file is missing, erased or fails its integrity check
    */
   public void writeTo(PartnershipId p, String id, OutputStream out) throws IOException {
     FileRow row =
@@ -44,7 +46,7 @@ public record KeptFiles(Store store, Vault vault) {
     }
   }
 
-  /** Keeps a file, and answers with its id. Nothing is kept of one that breaks off. */
+  /** Stores a file and returns its id. Nothing is stored if writing fails. */
   public String keep(PartnershipId p, Instant now, Content content) throws IOException {
     String id = Ids.next(now);
     boolean outside = vault.outside().isPresent();
@@ -77,7 +79,7 @@ public record KeptFiles(Store store, Vault vault) {
     }
   }
 
-  /** Removes one that is needed no more. */
+  /** Deletes a file that is no longer needed. */
   public void remove(PartnershipId p, String id) {
     store
         .untilDone(tx -> tx.files().find(p, id))

@@ -4,14 +4,16 @@ import java.security.GeneralSecurityException;
 import javax.crypto.SecretKey;
 import org.candour.proof.Octets;
 
-/** The key of a file whose partnership goes by another key from now on. The file stays as it is. */
+/**
+ * Rewraps a file's key when its partnership's key changes. The file content is not re-encrypted.
+ */
 public final class MovedKey {
   private MovedKey() {}
 
   /**
-   * The key of this file, sealed anew.
+   * Returns the file's key wrapped with the new partnership key.
    *
-   * @throws GeneralSecurityException when it was not sealed by the key that is named
+   * @throws GeneralSecurityException if it was not wrapped with the given old key
    */
   public static Octets of(String file, Octets sealed, SecretKey before, SecretKey from)
       throws GeneralSecurityException {

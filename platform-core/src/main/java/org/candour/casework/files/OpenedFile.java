@@ -3,7 +3,10 @@ package org.candour.casework.files;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A file that opened for somebody. It is read piece by piece when it is written somewhere. */
+/**
+ * A file that a user has been allowed to open. Its content is read in chunks when it is written
+ * out.
+ */
 public final class OpenedFile {
   private final FileView view;
   private final SealedFile sealed;
@@ -13,16 +16,16 @@ public final class OpenedFile {
     this.sealed = sealed;
   }
 
-  /** What it is and what it is called. */
+  /** Returns the file's metadata. */
   public FileView view() {
     return view;
   }
 
   /**
-   * Writes all of it.
+   * Writes the whole file to the stream.
    *
-   * @throws IOException when a piece is not there or not as it was kept: what was written before is
-   *     then not the file, and must not look as if it were
+   * @throws IOException if a chunk is missing or fails its integrity check; the partial output must
+   *     then not be presented as the complete file
    */
   public void writeTo(OutputStream out) throws IOException {
     sealed.writeTo(out);

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.candour.casework.command.Outcome;
 
-/** What became of one thing, told of another. */
+/** Converts an outcome to another result type. */
 final class Outcomes {
   private Outcomes() {}
 
-  /** The same outcome, with what is to be shown in place of what was done. */
+  /** Maps the value of an outcome, preserving its kind. A missing value becomes not found. */
   static <D, T> Outcome<T> as(Outcome<D> outcome, Function<D, Optional<T>> shown) {
     if (outcome instanceof Outcome.Done<D> it) {
       return shown

@@ -7,8 +7,8 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Pieces in the database, each in a transaction of its own, so that a slow upload or download holds
- * no connection while it waits.
+ * Stores chunks in the database, one transaction each, so that a slow upload or download does not
+ * hold a connection.
  */
 record PiecesInDatabase(Store store) implements PieceStore {
 
@@ -28,7 +28,7 @@ record PiecesInDatabase(Store store) implements PieceStore {
         .orElseThrow(() -> new IOException("piece " + number + " of a file is not there"));
   }
 
-  /** They go with the row of their file. */
+  /** Does nothing, because chunks are deleted with their file's row. */
   @Override
   public void remove(PartnershipId p, String file, int number) {}
 }

@@ -12,7 +12,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** A ClamAV daemon, which is shown a file while it comes (its protocol INSTREAM). */
+/**
+ * A client for a ClamAV daemon. It streams a file with the INSTREAM command while the file is being
+ * uploaded.
+ */
 public record Scanner(InetSocketAddress address) {
   private static final Logger LOG = Logger.getLogger(Scanner.class.getName());
   private static final int ENTRY_MILLIS = 5_000;
@@ -20,21 +23,21 @@ public record Scanner(InetSocketAddress address) {
   private static final int LONGEST = 4096;
 
   /**
-   * What it said. Silence is not "clean".
+   * The result of a scan. No response does not mean that the file is clean.
    *
-   * @param answered whether it has looked at the whole file
-   * @param found the name of what it found
+   * @param answered whether the whole file was scanned
+   * @param found the name of the detected malware
    */
   public record Answer(boolean answered, Optional<String> found) {
     static final Answer NONE = new Answer(false, Optional.empty());
   }
 
-  /** One file is looked at. */
+  /** Starts scanning one file. */
   Look begin() {
     return new Look(address);
   }
 
-  /** A file as it is shown. When the daemon fails, the file goes on coming. */
+  /** The scan of one file. If the daemon fails, the upload continues. */
   static final class Look implements AutoCloseable {
     private @Nullable Socket socket;
     private @Nullable DataOutputStream out;
@@ -54,7 +57,7 @@ public record Scanner(InetSocketAddress address) {
       }
     }
 
-    /** Whether it is there, whatever it says of this file. */
+    /** Returns whether the daemon was reachable, regardless of the result. */
     boolean reached() {
       Socket open = socket;
       return open != null && open.isConnected();
@@ -62,14 +65,14 @@ public record Scanner(InetSocketAddress address) {
 
     void show(byte[] bytes, int length) {
       DataOutputStream to = out;
-      if (to == null || length == 0) { // a piece without length would end it
+      if (to == null || length == 0) { // a zero-length chunk would end the stream
         return;
       }
       try {
         to.writeInt(length);
         to.write(bytes, 0, length);
       } catch (IOException hungUp) {
-        out = null; // too much for it: it has said so, which is read in the end
+        out = null; // the file exceeds the daemon's limit; its error is read in end()
       }
     }
 
@@ -91,7 +94,7 @@ public record Scanner(InetSocketAddress address) {
       }
     }
 
-    /** An answer ends with a zero byte, or with the connection. */
+    /** Reads a response, which ends at a NUL byte or when the connection closes. */
     private static String line(InputStream from) throws IOException {
       ByteArrayOutputStream said = new ByteArrayOutputStream();
       for (int one = from.read(); one > 0 && said.size() < LONGEST; one = from.read()) {

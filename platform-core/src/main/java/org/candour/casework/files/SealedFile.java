@@ -7,10 +7,10 @@ import org.candour.casework.store.files.FileRow;
 import org.candour.casework.store.files.PieceStore;
 import org.candour.tenancy.PartnershipId;
 
-/** A file as it is kept, with what opens it. */
+/** A stored, encrypted file with the cipher that decrypts it. */
 record SealedFile(PartnershipId p, FileRow row, FileSeal seal, PieceStore pieces) {
 
-  /** Writes all of it, each piece once by one call. */
+  /** Writes the whole file, with one write call per chunk. */
   void writeTo(OutputStream out) throws IOException {
     for (int number = 0; number < row.pieces(); number++) {
       out.write(piece(number));

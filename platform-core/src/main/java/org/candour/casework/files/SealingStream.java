@@ -8,7 +8,7 @@ import org.candour.casework.store.files.PieceStore;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
-/** Seals what is written to it, and keeps it piece by piece: one piece is in memory. */
+/** An output stream that encrypts and stores its data in chunks, holding one chunk in memory. */
 final class SealingStream extends OutputStream {
   private final PartnershipId p;
   private final String id;
@@ -25,7 +25,7 @@ final class SealingStream extends OutputStream {
     this.pieces = pieces;
   }
 
-  /** How many pieces were put. */
+  /** Returns the number of chunks stored. */
   int put() {
     return put;
   }
@@ -50,7 +50,7 @@ final class SealingStream extends OutputStream {
     }
   }
 
-  /** Puts the last piece: without it, it is no file. */
+  /** Stores the last chunk, without which the file is invalid. */
   void end() throws IOException {
     put(true);
   }

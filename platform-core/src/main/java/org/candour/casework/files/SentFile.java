@@ -4,20 +4,20 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * A file as it comes.
+ * An incoming upload.
  *
- * @param name under which it comes
- * @param content read once, and never whole in memory
- * @param replaces the place of the entry with the version before it
- * @param length what it is said to have, in bytes; 0 where that is not known before it has come
+ * @param name the file name supplied by the client
+ * @param content the content, which is read once and never held fully in memory
+ * @param replaces the sequence number of the entry for the previous version
+ * @param length the declared length in bytes; 0 if unknown
  */
 public record SentFile(String name, InputStream content, Optional<Long> replaces, long length) {
-  /** One that stands beside the others. */
+  /** Creates an upload that replaces no other file. */
   public SentFile(String name, InputStream content) {
     this(name, content, Optional.empty());
   }
 
-  /** One of which nobody says how long it is. */
+  /** Creates an upload of unknown length. */
   public SentFile(String name, InputStream content, Optional<Long> replaces) {
     this(name, content, replaces, 0);
   }

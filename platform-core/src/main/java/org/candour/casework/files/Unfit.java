@@ -3,7 +3,7 @@ package org.candour.casework.files;
 import java.util.Locale;
 import org.candour.rule.Reason;
 
-/** A file that is not taken, and why. */
+/** Thrown when an uploaded file is rejected. Carries the reason for the user. */
 final class Unfit extends Exception {
   private static final long serialVersionUID = 1L;
 

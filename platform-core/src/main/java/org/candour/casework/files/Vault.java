@@ -4,17 +4,17 @@ import java.util.Optional;
 import org.candour.casework.store.files.PieceStore;
 
 /**
- * How files are kept, as whoever runs the service has set it.
+ * The operator's file storage settings.
  *
- * @param outside a store outside the database for what comes from now on
- * @param largest the most bytes that a file may have
+ * @param outside an external store for new files
+ * @param largest the maximum file size in bytes
  */
 public record Vault(
     FileKeys keys, Optional<PieceStore> outside, Optional<Scanner> scanner, long largest) {
-  /** What a file may have unless another limit is set. */
+  /** The default maximum file size in bytes. */
   public static final long USUAL = 100L * 1024 * 1024;
 
-  /** In the database, without a scanner. */
+  /** Returns settings for database storage with no virus scanner. */
   public static Vault of(FileKeys keys) {
     return new Vault(keys, Optional.empty(), Optional.empty(), USUAL);
   }

@@ -4,22 +4,22 @@ import java.util.Optional;
 import org.candour.journal.StepOf;
 import org.candour.pathway.Paper;
 
-/** What files belong to. */
+/** The case, step or meeting that a file is attached to. */
 public sealed interface Where {
 
   /**
-   * A case, or what is done in one step of it.
+   * A case, or one step of it.
    *
    * @param of the step; empty for the case as a whole
-   * @param agency whose file it is, where each involved agency owes an answer
+   * @param agency the agency that the file belongs to, in a step where each agency makes a return
    */
   record InCase(String reference, Optional<StepOf> of, Optional<String> agency) implements Where {
-    /** The case as a whole. */
+    /** Targets the case as a whole. */
     public InCase(String reference) {
       this(reference, Optional.empty(), Optional.empty());
     }
 
-    /** The referral that began a review. */
+    /** Targets the referral that started a review. */
     public static InCase ofReferral(String reference, String review) {
       return new InCase(
           reference, Optional.of(new StepOf(review, Paper.REFERRAL)), Optional.empty());
@@ -29,12 +29,12 @@ public sealed interface Where {
   /** A meeting of a body. */
   record AtMeeting(String body, String meeting) implements Where {}
 
-  /** By what an erasure finds the replies that were kept for it. */
+  /** Returns the key by which an erasure finds the stored idempotent replies for this target. */
   default String known() {
     return this instanceof AtMeeting it ? it.meeting() : subject();
   }
 
-  /** As a refusal and an idempotency key name it. */
+  /** Returns the identifier used in refusals and idempotency keys. */
   default String subject() {
     return this instanceof AtMeeting it
         ? it.body() + "/" + it.meeting()

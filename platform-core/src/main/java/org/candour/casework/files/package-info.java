@@ -1,7 +1,9 @@
 /**
- * Files attached to cases, steps and meetings: taken in as they come, sealed in pieces, scanned,
- * opened again and erased. {@link org.candour.casework.files.Attachments} is all that others need,
- * but for {@link org.candour.casework.files.FileKind}, which knows a file by its first bytes.
+ * File attachments on cases, steps and meetings: streamed upload, chunked encryption, virus
+ * scanning, download and erasure.
+ *
+ * <p>The entry point is {@link org.candour.casework.files.Attachments}. {@link
+ * org.candour.casework.files.FileKind} detects a file's type from its first bytes.
  */
 @NullMarked
 package org.candour.casework.files;

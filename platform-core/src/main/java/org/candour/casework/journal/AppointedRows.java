@@ -12,11 +12,14 @@ import org.candour.engine.people.Held;
 import org.candour.journal.Subject;
 import org.candour.tenancy.PartnershipId;
 
-/** The rows of appointments as the journal of a partnership says them, for whoever checks them. */
+/**
+ * Derives the appointment rows from a partnership's journal, so that the projection can be
+ * verified.
+ */
 public final class AppointedRows {
   private AppointedRows() {}
 
-  /** By id. What is personal in the journal is not needed for it, and not read. */
+  /** Returns the rows by id. Personal values are neither needed nor read. */
   public static Map<String, AppointmentRow> of(PartnershipId p, List<StoredEntry> journal) {
     return Engine.roster(
             JournalReader.read(Subject.ofPartnership(p.value()), journal, List.of()), Instant.MAX)
@@ -26,7 +29,7 @@ public final class AppointedRows {
         .collect(Collectors.toMap(Held::id, HoldingRows::row, (a, b) -> b));
   }
 
-  /** One row in words, such as are said of two that should be alike. */
+  /** Describes a row, for reporting a mismatch. */
   public static String words(AppointmentRow row) {
     String what =
         row.kind()
@@ -45,7 +48,7 @@ public final class AppointedRows {
         + (row.withdrawn() ? ", withdrawn" : "");
   }
 
-  /** All of these in words, by id. */
+  /** Describes each row, by id. */
   public static Map<String, String> words(Map<String, AppointmentRow> rows) {
     Function<Map.Entry<String, AppointmentRow>, String> words = row -> words(row.getValue());
     return rows.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, words));

@@ -16,13 +16,15 @@ import org.candour.journal.Happening.ValuesErased;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Erases personal values of one journal in the transaction that records it: the values with their
- * salts, and whatever was copied from them. Whoever calls reads the journal again afterwards, since
- * what was read before still holds what is gone.
+ * Erases personal values from one journal, with their salts and any copies, in the transaction that
+ * records the erasure.
+ *
+ * <p>The caller must reload the journal afterwards, because entries loaded earlier still contain
+ * the erased values.
  */
 public record ErasedValues(PartnershipId p, Store.Tx tx) {
 
-  /** What is to be said of it in the journal that holds these entries. */
+  /** Builds the erasure event for a command against the given entries. */
   public static ValuesErased what(Command.Erase it, List<Entry> journal) {
     return new ValuesErased(
         it.values().stream()
@@ -33,7 +35,10 @@ public record ErasedValues(PartnershipId p, Store.Tx tx) {
         it.reason().isBlank() ? Map.of() : Map.of("reason", new Value.Text(it.reason())));
   }
 
-  /** Of a file its name, its hash and all that it holds go together, whichever was named. */
+  /**
+   * Expands either field of a file to both name and hash, because they are erased together with the
+   * content.
+   */
   private static Stream<Command.Erase.Answer> whole(
       Command.Erase.Answer answer, List<Entry> journal) {
     return journal.stream()
@@ -47,7 +52,7 @@ public record ErasedValues(PartnershipId p, Store.Tx tx) {
         .orElseGet(() -> Stream.of(answer));
   }
 
-  /** Without an id where there is no such value: it is then refused by name. */
+  /** Leaves the id empty if there is no such value, so that validation refuses it by field name. */
   private static Erasure erasure(Command.Erase.Answer answer, List<Entry> journal) {
     Optional<Value> value =
         journal.stream()

@@ -10,7 +10,7 @@ import org.candour.body.appointment.WorksFor;
 import org.candour.casework.store.AppointmentRow;
 import org.candour.engine.people.Held;
 
-/** What somebody holds, as a row and back. */
+/** Maps appointments and holdings to and from database rows. */
 public final class HoldingRows {
   private static final String POST = "post";
   private static final String SEAT = "seat";
@@ -45,11 +45,11 @@ public final class HoldingRows {
   }
 
   /**
-   * What is held.
+   * Builds a holding from its columns.
    *
    * @param kind {@code post}, {@code seat}, {@code deputy} or {@code agency}
-   * @param body the body of a seat
-   * @param what the post or seat
+   * @param body the body, for a seat
+   * @param what the post or seat id
    */
   public static Holding of(
       String kind, String agency, Optional<String> body, Optional<String> what) {
@@ -62,14 +62,14 @@ public final class HoldingRows {
     };
   }
 
-  /** Its kind: {@code post}, {@code seat}, {@code deputy} or {@code agency}. */
+  /** Returns the holding's kind: {@code post}, {@code seat}, {@code deputy} or {@code agency}. */
   public static String kind(Holding holding) {
     return holding instanceof HoldsPost
         ? POST
         : holding instanceof HoldsSeat ? SEAT : holding instanceof Deputises ? DEPUTY : AGENCY;
   }
 
-  /** The body of a seat. */
+  /** Returns the body id, for a seat. */
   public static Optional<String> body(Holding holding) {
     if (holding instanceof HoldsSeat seat) {
       return Optional.of(seat.body());
@@ -77,7 +77,7 @@ public final class HoldingRows {
     return holding instanceof Deputises seat ? Optional.of(seat.body()) : Optional.empty();
   }
 
-  /** The post or seat. */
+  /** Returns the post or seat id. */
   public static Optional<String> what(Holding holding) {
     if (holding instanceof HoldsPost post) {
       return Optional.of(post.post());

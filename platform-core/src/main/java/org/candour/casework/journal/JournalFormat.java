@@ -34,13 +34,15 @@ import org.candour.journal.Sitting;
 import org.candour.tenancy.PersonId;
 
 /**
- * How an entry is written as bytes, in format 1: JSON, whose bytes are stored and hashed as they
- * are and never written again. Personal values are not in it; a commitment stands in their place.
- * What Java calls things does not show: {@link StoredNames} has the names that are written.
+ * Serialises journal entries in format 1, which is JSON.
+ *
+ * <p>The bytes are stored and hashed as written and are never re-serialised. Personal values are
+ * replaced by commitments (salted hashes). Names come from {@link StoredNames}, not from Java.
  */
 public final class JournalFormat {
   /**
-   * The number of this format. A later format gets a later number, and this one is read for ever.
+   * The format version. A later format gets a higher number, and this one must always remain
+   * readable.
    */
   static final int NUMBER = 1;
 
@@ -72,7 +74,9 @@ public final class JournalFormat {
     return parse(stored, Value.class);
   }
 
-  /** A command as bytes, to tell whether an idempotency key is used for the same request. */
+  /**
+   * Serialises a command, to check whether an idempotency key is being reused for the same request.
+   */
   public static byte[] request(Object command, Terms terms) {
     return bytes(new Object[] {command, terms.basis(), terms.happened(), terms.why()});
   }
@@ -150,11 +154,11 @@ public final class JournalFormat {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
-  /** The content of a personal value never reaches the row. */
+  /** Keeps the content of a personal value out of the stored entry. */
   @JsonIgnoreProperties("content")
   private interface Committed {}
 
-  /** Left out where nobody said it: a reader then takes it as not known. */
+  /** Omits empty values, which a reader treats as unknown. */
   interface Filled {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, Integer> filled();
@@ -163,13 +167,18 @@ public final class JournalFormat {
     Set<ChairTurn> aside();
   }
 
-  /** Left out where there was no meeting, as before anybody could say that there was one. */
+  /**
+   * Omits the sitting if there was no meeting, to match entries written before the field existed.
+   */
   interface AtAMeeting {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Sitting> sitting();
   }
 
-  /** Left out where nobody had to agree and no mail went, as before there was either. */
+  /**
+   * Omits the author and notice if no approval or email was involved, to match entries written
+   * before these fields existed.
+   */
   interface Written {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<PersonId> writtenBy();
@@ -178,7 +187,7 @@ public final class JournalFormat {
     Optional<Long> notice();
   }
 
-  /** Left out where nothing is said of it, as before anybody had an address. */
+  /** Omits an absent address, to match requests serialised before the field existed. */
   interface Reached {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> address();

@@ -14,7 +14,7 @@ import org.candour.journal.Subject;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
-/** Turns stored entries back into entries, with the personal values that have not been erased. */
+/** Deserialises stored entries and restores the personal values that have not been erased. */
 public final class JournalReader {
   private JournalReader() {}
 
@@ -23,7 +23,7 @@ public final class JournalReader {
     return opened(sealed(subject, stored), values);
   }
 
-  /** Entries with only the commitments to their personal values. */
+  /** Deserialises entries with only the commitments to their personal values. */
   public static List<Entry> sealed(Subject subject, List<StoredEntry> stored) {
     return stored.stream().map(s -> sealed(subject, s)).toList();
   }
@@ -33,7 +33,7 @@ public final class JournalReader {
     return new Entry(subject, stored.place(), content.stamp(), content.what(), content.verdict());
   }
 
-  /** Sealed entries with those of their personal values that have not been erased. */
+  /** Fills in the personal values that have not been erased. */
   public static List<Entry> opened(List<Entry> sealed, List<StoredValue> values) {
     Map<String, Value> open = new HashMap<>();
     for (StoredValue value : values) {
@@ -65,7 +65,10 @@ public final class JournalReader {
         : value;
   }
 
-  /** Whether every stored hash follows from the bytes beside it and the hash before it. */
+  /**
+   * Verifies the hash chain: each stored hash must follow from its entry's bytes and the previous
+   * hash.
+   */
   public static boolean holds(PartnershipId partnership, List<StoredEntry> stored) {
     byte[] previous = Chain.start();
     long place = 1;

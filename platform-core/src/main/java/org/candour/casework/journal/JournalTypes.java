@@ -17,8 +17,8 @@ import org.candour.time.On;
 import org.candour.time.When;
 
 /**
- * How the two types that are more than a record are written: a time as text, a personal value as
- * its commitment.
+ * Custom Jackson serialisation for two types: a time is written as text and a personal value as its
+ * commitment.
  */
 final class JournalTypes {
   private JournalTypes() {}

@@ -29,31 +29,32 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
-/** Appends judged entries to a journal and derives the rows that lists read. */
+/** Appends validated entries to a journal and updates the projections that lists read. */
 public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   /**
-   * The step of a due row that asks the business unit to look at an entry. No step is so called.
+   * The pseudo-step of a deadline row that asks the business unit to recheck an entry. No real step
+   * has this id.
    */
   public static final String LOOK = "look at it";
 
-  /** Who owes that. */
+  /** The owner code of the business unit. */
   public static final String UNIT = "business unit";
 
   /** The status of a case that was opened by mistake. */
   public static final String MISTAKE = "opened-by-mistake";
 
-  /** The kind of a case in which no review has begun. */
+  /** The kind of a case in which no review has started. */
   public static final String NO_REVIEW = "none";
 
   private static final String OPEN = "open";
   private static final int TAG = 8;
 
-  /** Appends the entries and answers with the new head of the chain. */
+  /** Appends the entries and returns the new head of the hash chain. */
   public Octets append(String id, List<Entry> entries, Octets head, Framework framework) {
     return appended(id, entries, head, framework).get(entries.size() - 1).hash();
   }
 
-  /** The same, answered with the entries as they are stored. */
+  /** Appends the entries and returns them in stored form. */
   public List<StoredEntry> appended(
       String id, List<Entry> entries, Octets head, Framework framework) {
     Sealing sealing = new Sealing(framework);
@@ -91,7 +92,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         Octets.of(hash));
   }
 
-  /** What a new case has before it has a reference. */
+  /** Writes the rows of a new case that do not depend on its reference. */
   public void begin(String id, Assessment assessment) {
     tx.journals().begin(p, id, "case");
     tx.dueDates().add(p, id, due(assessment));
@@ -160,7 +161,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         .toList();
   }
 
-  /** A referral is looked at on the day it comes in; for the rest there is no last day. */
+  /** A referral must be checked on the day it arrives. Other entries get only a target date. */
   private static DueRow row(ToLookAt its) {
     Instant before = Civil.endOf(Civil.dayOf(its.since()));
     return new DueRow(
@@ -186,7 +187,10 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         due.target() ? DueRow.AIM : OPEN);
   }
 
-  /** The entry it is counted from and the due moment, which may lie past all that can be given. */
+  /**
+   * Returns the key of a deadline occurrence: the anchor entry and the due instant, which may lie
+   * beyond the range of dates that can be entered.
+   */
   public static String occurrence(long anchor, Instant before) {
     return anchor + "@" + before.truncatedTo(ChronoUnit.MICROS);
   }

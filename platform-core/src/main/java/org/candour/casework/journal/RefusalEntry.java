@@ -18,12 +18,13 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A refusal as a link of its partnership's chain of refusals: an entry like those of a journal, so
- * that the same heads sign it and the same check reads it. What it is made of is written here for
- * good, and is text of nobody.
+ * Serialises a refusal as an entry in the partnership's hash chain of refusals.
+ *
+ * <p>It has the form of a journal entry, so the same signed tree heads and verification cover it.
+ * The format is fixed permanently and contains no user-entered text.
  */
 public final class RefusalEntry {
-  /** The subject whose journal the refusals of a partnership are. */
+  /** The subject id of a partnership's journal of refusals. */
   public static final String SUBJECT = "refusals";
 
   private static final String KIND = "refused";
@@ -33,10 +34,10 @@ public final class RefusalEntry {
   private RefusalEntry() {}
 
   /**
-   * The next link.
+   * Builds the next entry in the chain.
    *
-   * @param last the link before it; empty for the first
-   * @param newest the versions of the partnership's texts at that time
+   * @param last the previous entry; empty for the first
+   * @param newest the partnership's framework and calendar versions at that time
    */
   public static StoredEntry next(
       PartnershipId p,
@@ -90,7 +91,7 @@ public final class RefusalEntry {
     }
   }
 
-  /** The refusal of a link. */
+  /** Parses the refusal from a stored entry. */
   public static RefusalRow read(StoredEntry link) {
     JsonNode what = what(link);
     List<String> rules = new ArrayList<>();

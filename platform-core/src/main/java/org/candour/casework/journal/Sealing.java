@@ -22,8 +22,8 @@ import org.candour.journal.Happening.HowToReach;
 import org.candour.proof.Octets;
 
 /**
- * Puts personal values apart: the entry keeps a salted commitment, the value goes to a table it can
- * be erased from.
+ * Splits personal values from an entry. The entry keeps a salted hash (a commitment), and the value
+ * goes to a separate table from which it can be erased.
  */
 final class Sealing {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -37,7 +37,8 @@ final class Sealing {
   }
 
   /**
-   * Every field that is declared personal, anywhere in the framework, and when somebody is away.
+   * Returns the fields declared personal anywhere in the framework, plus the dates of a person's
+   * absence.
    */
   private static Set<String> personal(Framework framework) {
     return Stream.concat(
@@ -52,7 +53,7 @@ final class Sealing {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** The entry with commitments in place of its personal values. */
+  /** Returns the entry with commitments in place of its personal values. */
   Entry seal(Entry entry, String subject, Instant now) {
     Map<String, Value> sealed = new HashMap<>();
     entry
@@ -80,7 +81,7 @@ final class Sealing {
     return new Value.Personal(id, HexFormat.of().formatHex(Chain.commitment(salt, content)), value);
   }
 
-  /** The values put apart, in the order of their entries. */
+  /** Returns the extracted values, in entry order. */
   List<StoredValue> values() {
     return List.copyOf(values);
   }

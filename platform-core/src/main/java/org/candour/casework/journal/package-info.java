@@ -1,4 +1,4 @@
-/** Entries as stored bytes and back, with personal values kept apart from them. */
+/** Serialisation of journal entries, with personal values stored separately. */
 @NullMarked
 package org.candour.casework.journal;
 

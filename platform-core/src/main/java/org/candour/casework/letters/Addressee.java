@@ -11,16 +11,16 @@ import org.candour.engine.progress.ReviewStanding;
 import org.candour.pathway.Step;
 
 /**
- * Somebody to whom a letter about a review can go.
+ * A possible recipient of a letter about a review.
  *
- * @param agency its id; empty for the national Panel
- * @param name in words
+ * @param agency the agency id; empty for the national Panel
+ * @param name the display name
  */
 public record Addressee(LetterKind kind, ReviewStanding review, String agency, String name) {
   private static final Pattern PANEL =
       Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
 
-  /** All there are, the newest review first. */
+  /** Returns all possible recipients, newest review first. */
   static List<Addressee> all(CaseView view) {
     List<ReviewStanding> reviews = view.assessment().reviews();
     return Stream.iterate(reviews.size() - 1, at -> at >= 0, at -> at - 1)
@@ -47,7 +47,10 @@ public record Addressee(LetterKind kind, ReviewStanding review, String agency, S
     return new Addressee(kind, review, id, view.framework().register().agencyName(id));
   }
 
-  /** What the policy calls it, where it is told of such a review: adults are no concern of it. */
+  /**
+   * Returns the policy's name for the national Panel, if this review type is reported to it. The
+   * Panel does not cover adults.
+   */
   private static Optional<String> panel(ReviewStanding review) {
     return review.type().steps().stream()
         .filter(Step.Obligation.class::isInstance)

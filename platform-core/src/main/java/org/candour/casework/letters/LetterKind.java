@@ -5,13 +5,15 @@ import java.util.Locale;
 import java.util.Optional;
 import org.candour.framework.Framework;
 
-/** To whom a letter goes. */
+/** The type of a letter, by recipient. */
 public enum LetterKind {
-  /** It weighs each case itself, so it is told who the child is, and the reasons as written. */
+  /**
+   * The Panel assesses each case itself, so its letter identifies the child and quotes the reasons.
+   */
   NATIONAL("letter to the national Panel"),
-  /** It knows the case by its reference. */
+  /** An agency knows the case by its reference. */
   AGENCY("letter to an agency"),
-  /** They know whom they referred. */
+  /** The referrer already knows whom they referred. */
   REFERRER("letter to the referrer");
 
   private final String own;
@@ -20,22 +22,22 @@ public enum LetterKind {
     this.own = own;
   }
 
-  /** As it stands in addresses. */
+  /** Returns the value used in URLs. */
   public String code() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** That of such a code. */
+  /** Parses a code. */
   public static Optional<LetterKind> of(String code) {
     return Arrays.stream(values()).filter(one -> one.code().equals(code)).findFirst();
   }
 
-  /** For people, such as who reads who has read what. */
+  /** Returns the display title, as shown in the access log. */
   public String title() {
     return "L" + own.substring(1);
   }
 
-  /** What a policy says in such a letter besides, under its {@code words}. */
+  /** Returns the extra text that the policy defines for this letter under {@code words}. */
   Optional<String> own(Framework framework) {
     return Optional.ofNullable(framework.words().get(own));
   }

@@ -16,7 +16,7 @@ import org.candour.time.Civil;
  */
 public record LetterService(QueryRunner queries) {
 
-  /** To whom letters can go. */
+  /** Returns the possible recipients. */
   public Optional<LettersView> of(Who who, String reference) {
     return queries.ofCase(
         who,
@@ -28,9 +28,9 @@ public record LetterService(QueryRunner queries) {
   }
 
   /**
-   * The text of one.
+   * Generates a letter.
    *
-   * @param agency to which it goes; of no matter where the kind says whom
+   * @param agency the receiving agency; ignored if the kind determines the recipient
    */
   public Optional<WrittenPaper> write(
       Who who, String reference, String review, LetterKind kind, String agency) {
@@ -56,7 +56,7 @@ public record LetterService(QueryRunner queries) {
             request.readings().paper(request.caller(), kind.title(), false, row.id()));
   }
 
-  /** Nothing of a case is written down before what is asked first has been declared. */
+  /** Returns empty while the user still has to make a required declaration. */
   private static Optional<CaseView> seen(CaseView view) {
     return Optional.of(view).filter(its -> its.toDeclare().isEmpty() && !its.isLimited());
   }

@@ -24,9 +24,11 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * The text of a letter, from what whoever writes it sees of the case. What the case does not say
- * stands as a marked gap. Only the national Panel is told names and what somebody wrote as a
- * reason: all others know the case by its reference, and a letter may be opened by anybody.
+ * Builds the text of a letter from the writer's view of the case, with marked placeholders for
+ * missing information.
+ *
+ * <p>Only the national Panel gets names and free-text reasons. Other recipients get the case
+ * reference, because anyone might open the letter.
  */
 record LetterText(CaseView view, Addressee to, LocalDate today) {
   private static final String MARKING = "OFFICIAL-SENSITIVE";
@@ -65,7 +67,7 @@ record LetterText(CaseView view, Addressee to, LocalDate today) {
     return to.review();
   }
 
-  /** A gap that nobody overlooks, and that a search for a bracket finds. */
+  /** Returns a conspicuous placeholder that can be found by searching for a bracket. */
   private static String gap(String what) {
     return "[TO FILL IN: " + what + "]";
   }
@@ -99,7 +101,7 @@ record LetterText(CaseView view, Addressee to, LocalDate today) {
                 gap("what more could be learnt, or why there is nothing more"))));
   }
 
-  /** The days that the case goes by; nobody's birth is among them. */
+  /** Returns the case's key dates, excluding personal ones such as dates of birth. */
   private List<String> days() {
     return view.framework().facts().values().stream()
         .filter(field -> !field.personal())
@@ -176,7 +178,7 @@ record LetterText(CaseView view, Addressee to, LocalDate today) {
         + due.dueBefore().map(before -> ", by " + Civil.words(Civil.lastDay(before))).orElse("");
   }
 
-  /** Each decision with its reasons, as far as they may know them. */
+  /** Adds each decision with the reasons that the recipient may see. */
   private void decided(List<Passage> says) {
     says.add(new Passage.Heading("What was decided, and why"));
     List<StepStanding> decisions =

@@ -1,4 +1,4 @@
-/** Letters filled in from a case, for somebody to finish in Word. */
+/** Draft letters filled in from a case, for the user to finish in Word. */
 @NullMarked
 package org.candour.casework.letters;
 

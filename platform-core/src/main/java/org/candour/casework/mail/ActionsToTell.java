@@ -18,11 +18,11 @@ import org.candour.journal.Happening.ActionsReminded;
 import org.candour.journal.OnAction;
 import org.candour.tenancy.PersonId;
 
-/** Tells the owner of an action that it is theirs now, or open again. */
+/** Notifies an action's owner that it has been assigned to them or reopened. */
 public record ActionsToTell(Change change, String caseId, CaseFile caseFile, Assessment after) {
   private static final String ABOUT = "action/";
 
-  /** By what an action is known where mails wait. */
+  /** Returns the key that identifies an action in the outbox. */
   public static String about(String action) {
     return ABOUT + action;
   }
@@ -31,12 +31,12 @@ public record ActionsToTell(Change change, String caseId, CaseFile caseFile, Ass
     return about.startsWith(ABOUT);
   }
 
-  /** The id in it. */
+  /** Extracts the action id from an outbox key. */
   static String action(String about) {
     return about.substring(ABOUT.length());
   }
 
-  /** The number in it. */
+  /** Extracts the action number from an outbox key. */
   static String number(String about) {
     return about.substring(about.lastIndexOf('-') + 1);
   }

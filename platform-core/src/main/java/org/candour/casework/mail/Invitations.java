@@ -21,13 +21,13 @@ import org.candour.journal.Subject;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Invites people to a meeting, and tells them when it is moved or called off. */
+/** Emails meeting invitations, and updates when a meeting is rescheduled or cancelled. */
 public record Invitations(Telling telling) {
 
   /**
-   * Everybody who is expected, as the meeting stands now.
+   * Notifies everyone who is currently expected at the meeting.
    *
-   * @param journal of the body, with the change
+   * @param journal the body's journal, including the change
    */
   public void changed(String body, String meeting, PartnershipData.Journal journal) {
     if (!telling.reached().isEmpty()) {
@@ -51,7 +51,7 @@ public record Invitations(Telling telling) {
     return telling.data().bodyFile(body, journal, Optional.of(meeting), telling.now());
   }
 
-  /** These people, once for each change of the meeting. */
+  /** Invites the given people, at most once for each change to the meeting. */
   public void invite(
       Collection<PersonId> people, String body, String meeting, List<Entry> journal) {
     telling.tell(
@@ -79,7 +79,7 @@ public record Invitations(Telling telling) {
     return what instanceof MeetingMoved moved && moved.meeting().equals(meeting);
   }
 
-  /** Where people join a meeting online, as the journal of its body says; empty for nowhere. */
+  /** Returns the URL for joining a meeting online, or an empty string if there is none. */
   public static String link(String meeting, List<Entry> journal) {
     return journal.stream()
         .filter(Entry::effective)
@@ -92,8 +92,8 @@ public record Invitations(Telling telling) {
   }
 
   /**
-   * What a row says now; empty where a later change says it, the meeting is over, or they hold
-   * nothing here any more.
+   * Renders the invitation for an outbox row. Empty if a later change supersedes it, the meeting is
+   * over or the recipient no longer has a role.
    */
   Optional<WrittenMail.Invitation> now(OutboxRow row) {
     LocalDate today = Civil.dayOf(telling.now());

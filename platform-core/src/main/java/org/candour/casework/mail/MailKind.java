@@ -3,27 +3,30 @@ package org.candour.casework.mail;
 import java.util.Locale;
 import org.candour.framework.Framework;
 
-/** What somebody is told by mail. */
+/** The type of an email notification. */
 public enum MailKind {
-  /** Something in a case is theirs to do since an entry. */
+  /** An entry has assigned a task in a case to the recipient. */
   YOURS("This is yours now", "mail about what is theirs"),
-  /** Something of theirs is due soon. */
+  /** One of the recipient's tasks is due soon. */
   SOON("This is due soon", "mail about what is due soon"),
-  /** Something of theirs was due. */
+  /** One of the recipient's tasks is overdue. */
   LATE("This is overdue", "mail about what is overdue"),
-  /** The business unit reminds them of something of theirs. */
+  /** The business unit has sent a reminder about one of the recipient's tasks. */
   REMINDED("You are reminded of this", "mail about a reminder"),
-  /** The policy has them told of it, as of the outcome of a review: a mail of its own. */
+  /** A notice required by the policy, such as the outcome of a review. Sent as a separate email. */
   NOTICE("You are told of this", "mail about a notice"),
-  /** The policy has them told that others are late. */
+  /** The policy requires the recipient to be told that others are late. */
   UNDONE("Others have not done this", "mail about what others have not done"),
-  /** A case that opens for them is on the agenda of a body in which they sit. */
+  /** A case the recipient can access is on the agenda of a body they sit on. */
   AGENDA("This is on the agenda", "mail about an agenda"),
-  /** A version of the policy waits for them, came back, or is to be looked at. */
+  /** A policy version awaits the recipient's approval, was returned or needs checking. */
   POLICY("The policy is being changed", "mail about the policy"),
-  /** A meeting was set, moved or called off: a mail of its own, with a file for calendars. */
+  /**
+   * A meeting was scheduled, rescheduled or cancelled. Sent as a separate email with a calendar
+   * file.
+   */
   MEETING("Meeting", "mail about a meeting"),
-  /** They are to come in by a link: a mail of its own, to somebody who is not here yet. */
+  /** An invitation link for a new user. Sent as a separate email. */
   INVITED("You are invited", "mail about an invitation");
 
   private final String heading;
@@ -35,17 +38,20 @@ public enum MailKind {
     this.own = own;
   }
 
-  /** What a policy says in such a mail besides, under its {@code words}; empty for nothing. */
+  /**
+   * Returns the extra text that the policy defines for this email under {@code words}, or an empty
+   * string.
+   */
   String own(Framework framework) {
     return framework.words().getOrDefault(own, "");
   }
 
-  /** What stands above those of one kind. */
+  /** Returns the heading shown above items of this kind. */
   public String heading() {
     return heading;
   }
 
-  /** As it is stored. */
+  /** Returns the stored code. */
   String code() {
     return name().toLowerCase(Locale.ROOT);
   }

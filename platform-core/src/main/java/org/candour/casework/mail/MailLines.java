@@ -29,8 +29,8 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * Finds the words for what somebody is to be told of a case, as it stands when the mail is sent.
- * There are none where it is no longer theirs, is done, or does not open for them.
+ * Renders the line of an email for an outbox row, from the state of the case at send time. There is
+ * no line if the task is done or reassigned, or the recipient has lost access.
  */
 record MailLines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
 
@@ -89,7 +89,7 @@ record MailLines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now
         line.what(), line.more() + " You cover for somebody who is away.", line.where());
   }
 
-  /** An action that is still theirs to do, by its number. */
+  /** Renders an action that is still assigned to the recipient, identified only by its number. */
   private Optional<Line> action(OutboxRow row, CaseRow its, PartnershipData.Loaded loaded) {
     CaseFile caseFile = loaded.caseFile();
     ActionOwners owners =
@@ -130,7 +130,7 @@ record MailLines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now
         List.of("cases", its.reference(), "actions", number));
   }
 
-  /** A task that they set themselves and have not done, without a word of it. */
+  /** Renders an open task that the recipient set for themselves, without its text. */
   private Optional<Line> task(OutboxRow row, CaseRow its) {
     return NoteService.of(tx, p, its.id(), row.person()).stream()
         .filter(note -> note.about().equals(row.about()) && note.isOpen())
@@ -148,7 +148,9 @@ record MailLines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now
                     List.of("cases", its.reference(), "notes")));
   }
 
-  /** Until they have made their declarations nothing is said but that there is something. */
+  /**
+   * Until the recipient has made their declarations, the line says only that something is waiting.
+   */
   private Optional<Line> line(AskedNow asked, MailKind kind, CaseRow its, VisibleCase seen) {
     List<String> where = List.of("cases", its.reference());
     String inCase = "Case " + its.reference() + ".";
@@ -170,7 +172,7 @@ record MailLines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now
                         : where));
   }
 
-  /** An agency answers on a page of its own. */
+  /** Returns the path of the page on which an agency makes its return. */
   private static List<String> toAnswer(List<String> inCase, AskedNow asked) {
     return Stream.concat(
             inCase.stream(), Stream.of("reviews", asked.review(), "steps", asked.step(), "return"))

@@ -15,22 +15,25 @@ import org.candour.casework.request.Undone;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 
-/** How people are told by mail, and what did not go out. */
+/** Email preferences and failed deliveries. */
 public record MailService(CommandRunner runner, QueryRunner queries) {
-  /** So many rows are removed in one transaction. */
+  /** The number of rows deleted per transaction. */
   private static final int TOGETHER = 1_000;
 
-  /** Empty when there is no such partnership for this person. */
+  /** Returns the email settings, or empty if the user has no role in the partnership. */
   public Optional<MailView> view(Who who) {
     return queries.read(who, request -> new MailViews(request).view());
   }
 
-  /** How many mails wait for somebody of the business unit to see to them; none for others. */
+  /**
+   * Returns the number of failed emails that need the business unit's attention. Zero for other
+   * users.
+   */
   public int failed(Who who) {
     return queries.read(who, request -> new MailViews(request).failed()).orElse(0);
   }
 
-  /** Choose how one is told, or send again what did not go out. */
+  /** Changes the caller's email preference or retries a failed email. */
   public Outcome<MailView> on(Who who, Command.OnMail command, Terms terms) {
     return runner.write(
         who,
@@ -52,8 +55,8 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * Forgets what went out so long ago, by mail or to a program. A notice that was sent stays: that
-   * it counts as given rests on whom it reached, and when.
+   * Purges sent emails and webhook messages older than the retention period. Sent notices are kept,
+   * because their recipients and times are the evidence that notice was given.
    */
   public void forget(PartnershipId p, Duration kept) {
     Instant before = queries.now().minus(kept);

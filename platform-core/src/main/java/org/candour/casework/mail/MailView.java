@@ -6,13 +6,14 @@ import java.util.Optional;
 import org.candour.tenancy.PersonId;
 
 /**
- * How somebody is told by mail, and for the business unit what did not go out.
+ * A user's email settings and, for the business unit, the undelivered emails.
  *
- * @param address their own; empty where none is known
- * @param daily whether one mail a day takes all
- * @param runs whether they are of the business unit
- * @param notSent the newest first; none for others
- * @param unreached who holds something today and has no address, by name; none for others
+ * @param address the user's own address; empty if unknown
+ * @param daily whether the user gets a daily digest
+ * @param runs whether the user is in the business unit
+ * @param notSent the undelivered emails, newest first; empty for other users
+ * @param unreached the people with a current role but no address, sorted by name; empty for other
+ *     users
  */
 public record MailView(
     Optional<String> address,
@@ -25,13 +26,13 @@ public record MailView(
     unreached = List.copyOf(unreached);
   }
 
-  /** Somebody who cannot be told by mail. */
+  /** A person who has no email address. */
   public record Unreached(PersonId person, String name) {}
 
   /**
-   * A mail that did not go out.
+   * An undelivered email.
    *
-   * @param next when it is tried again; empty where somebody has to see to it
+   * @param next the time of the next retry; empty if manual action is needed
    */
   public record NotSent(
       String mail,
@@ -47,10 +48,10 @@ public record MailView(
   }
 
   /**
-   * What it was to tell.
+   * An item that the email was to report.
    *
-   * @param reference the case; empty for a meeting, and where the case does not open for whoever
-   *     looks
+   * @param reference the case reference; empty for a meeting or if the viewer has no access to the
+   *     case
    */
   public record About(String says, Optional<String> reference) {}
 }

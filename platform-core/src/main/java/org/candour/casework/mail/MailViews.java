@@ -18,7 +18,7 @@ import org.candour.casework.store.mail.OutboxRow;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Puts together what somebody sees of the mails. */
+/** Builds the {@link MailView} for a user. */
 record MailViews(Request request) {
   private static final int MOST = 200;
 
@@ -32,7 +32,7 @@ record MailViews(Request request) {
         runs ? unreached() : List.of());
   }
 
-  /** How many did not go out and wait for somebody to see to them. */
+  /** Returns the number of failed emails that need manual action. */
   int failed() {
     return request.caller().runs()
         ? (int)

@@ -17,12 +17,12 @@ import org.candour.framework.Framework;
 import org.candour.time.Civil;
 import org.candour.time.When;
 
-/** Writes a mail for one person, and ends what there is nothing left to say of. */
+/** Renders one person's outbox rows as an email, and drops the rows that no longer apply. */
 record MailWriter(Telling telling) {
-  /** Those that have a mail of their own. */
+  /** The kinds that are rendered as a separate email. */
   private static final Set<MailKind> ALONE = Set.of(MailKind.MEETING, MailKind.INVITED);
 
-  /** Empty where nothing is left of it, or there is no address to send it to. */
+  /** Renders the email. Empty if nothing still applies or the recipient has no address. */
   Optional<WrittenMail> write(List<OutboxRow> rows) {
     OutboxRow first = rows.get(0);
     Optional<PersonRow> person =
@@ -34,7 +34,10 @@ record MailWriter(Telling telling) {
       return Optional.empty();
     }
     if (MailKind.of(first.kind()) == MailKind.NOTICE && old(first)) {
-      end(rows, OutboxRow.State.FAILED, WhyNotSent.AWAY.code()); // somebody still has to give it
+      end(
+          rows,
+          OutboxRow.State.FAILED,
+          WhyNotSent.AWAY.code()); // fail it rather than drop it: the notice must still be given
       return Optional.empty();
     }
     Optional<Invitation> invitation =
@@ -81,12 +84,15 @@ record MailWriter(Telling telling) {
         .end(telling.p(), rows.stream().map(OutboxRow::id).toList(), how, why, telling.now());
   }
 
-  /** What waited for days, as when no mail server was set, is no news any more. */
+  /**
+   * Returns whether the row has waited too long to be useful, for example because no mail server
+   * was configured.
+   */
   private boolean old(OutboxRow row) {
     return row.putAt().plus(Tries.GIVEN_UP).isBefore(telling.now());
   }
 
-  /** By kind; the same thing is said once, under the last kind that has it. */
+  /** Groups the lines by kind. A duplicated item appears once, under the last kind that has it. */
   private List<Part> parts(List<OutboxRow> rows, Framework framework) {
     MailLines words = new MailLines(telling.p(), telling.tx(), telling.data(), telling.now());
     Map<String, OutboxRow> each = new LinkedHashMap<>();
@@ -111,7 +117,7 @@ record MailWriter(Telling telling) {
         .toList();
   }
 
-  /** It names the partnership and nobody. */
+  /** Renders an invitation that names the partnership but no person. */
   private static List<Part> part(MadeLink its, Framework framework) {
     return List.of(
         new Part(
@@ -169,7 +175,10 @@ record MailWriter(Telling telling) {
         : all.size() + " things wait for you";
   }
 
-  /** The case, or what it is where it belongs to none; of a policy the heading says it. */
+  /**
+   * Returns the subject suffix: the case, or else the item. Policy emails need none, because the
+   * heading suffices.
+   */
   private static String subject(Line line) {
     return switch (line.where().get(0)) {
       case "cases" -> ": case " + line.where().get(1);

@@ -8,11 +8,11 @@ import org.candour.casework.store.MeetingRow;
 import org.candour.casework.store.mail.OutboxRow;
 import org.candour.time.Civil;
 
-/** What somebody is told of minutes that wait for them. */
+/** Renders the notification that minutes await a user's confirmation. */
 public record MinutesToTell(Telling telling) {
   private static final String ABOUT = "minutes/";
 
-  /** By what those of a meeting are known where mails wait. */
+  /** Returns the key that identifies a meeting's minutes in the outbox. */
   public static String about(String body, String meeting) {
     return ABOUT + body + "/" + meeting;
   }
@@ -21,7 +21,7 @@ public record MinutesToTell(Telling telling) {
     return about.startsWith(ABOUT);
   }
 
-  /** Empty once they no longer wait for whoever is told. */
+  /** Returns empty if the minutes no longer await the recipient. */
   Optional<Line> line(OutboxRow row) {
     return telling.tx().minutes().waiting(telling.p(), row.person()).stream()
         .filter(its -> about(its.body(), its.meeting()).equals(row.about()))

@@ -20,18 +20,18 @@ import org.candour.pathway.Owner;
 import org.candour.tenancy.PersonId;
 
 /**
- * Tells whoever has something to do in a case since an entry, but for whoever wrote it. Those for
- * whom the case does not open are told nothing.
+ * Notifies the users to whom new entries assign a task in a case. The author of the entries and
+ * users without access to the case are skipped.
  *
- * @param all its journal, with the entries
+ * @param all the case journal, including the new entries
  */
 public record NewlyTheirs(Change change, String caseId, List<Entry> all, Assessment after) {
 
   /**
-   * Tells them.
+   * Enqueues the notifications.
    *
-   * @param entries the last of the journal
-   * @param known how the case stood before them, if that was worked out already
+   * @param entries the entries just appended
+   * @param known the assessment before those entries, if already calculated
    */
   public void tell(List<Entry> entries, Optional<Assessment> known) {
     if (telling().reached().isEmpty() || entries.isEmpty()) {
@@ -61,7 +61,7 @@ public record NewlyTheirs(Change change, String caseId, List<Entry> all, Assessm
         .forEach(entry -> reminded((AgenciesAsked) entry.what(), entry.place()));
   }
 
-  /** Everybody it goes to, the case open for them or not. */
+  /** Notifies every recipient of a notice, whether or not they have access to the case. */
   private void notice(NoticeSent it, long place) {
     telling()
         .tell(
@@ -105,7 +105,10 @@ public record NewlyTheirs(Change change, String caseId, List<Entry> all, Assessm
         .map((Instant latest) -> Engine.assess(caseFile(entries), latest, change.now()));
   }
 
-  /** A meeting that is moved takes its items along, and nobody is told of them again. */
+  /**
+   * Notifies a body's members of an agenda item. Rescheduling the meeting keeps its items and does
+   * not notify them again.
+   */
   private void listed(SittingPlanned it) {
     AskedNow.in(after).stream()
         .filter(asked -> asked.review().equals(it.review()) && asked.step().equals(it.step()))

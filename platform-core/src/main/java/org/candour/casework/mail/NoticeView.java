@@ -8,16 +8,16 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * A step that the policy has others told by, as it is to be sent by mail.
+ * A notice step of the policy, prepared for sending by email.
  *
- * @param name of the step
- * @param says what the mail says it is about
- * @param to who gets it
- * @param without who is meant and has no work email address
- * @param byHand who else is to be told otherwise, in words
- * @param asks whether something has to be answered when it is recorded, so that no mail does it
- * @param sending how far the mail has come, while it is on its way
- * @param told to whom it went before, where others are still to be told
+ * @param name the step name
+ * @param says the topic stated in the email
+ * @param to the email recipients
+ * @param without the intended recipients who have no work email address
+ * @param byHand descriptions of the other recipients, who must be notified manually
+ * @param asks whether recording the step requires answers, so that an email cannot complete it
+ * @param sending the delivery progress, while sending is under way
+ * @param told the earlier recipients, if others remain to be notified
  */
 public record NoticeView(
     String review,
@@ -36,14 +36,14 @@ public record NoticeView(
     byHand = List.copyOf(byHand);
   }
 
-  /** Somebody by name. */
+  /** A person with their display name. */
   public record Person(PersonId person, String name) {}
 
   /**
-   * A notice that was sent and is not given yet.
+   * A notice that has been sent but does not yet count as given.
    *
-   * @param waits whom the mail has still to reach
-   * @param failed whom it did not reach, and nobody tries again by themself
+   * @param waits the recipients whose email is still queued
+   * @param failed the recipients whose email failed and will not be retried automatically
    */
   public record Sending(Instant since, List<Person> waits, List<Person> failed) {
     public Sending {
@@ -53,9 +53,9 @@ public record NoticeView(
   }
 
   /**
-   * Those who got it by mail.
+   * The recipients already notified by email.
    *
-   * @param last when it was sent, the last time
+   * @param last when the notice was most recently sent
    */
   public record Told(When last, List<Person> people) {
     public Told {
@@ -63,12 +63,11 @@ public record NoticeView(
     }
   }
 
-  /** Whether it can be sent now. */
   public boolean canBeSent() {
     return !to.isEmpty() && !asks && sending.isEmpty();
   }
 
-  /** Whoever is to be told by no mail from here, by name. */
+  /** Returns the names of the recipients who must be notified other than by email. */
   public List<String> otherwise() {
     return Stream.concat(without.stream().map(Person::name), byHand.stream()).toList();
   }

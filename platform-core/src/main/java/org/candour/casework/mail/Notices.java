@@ -21,33 +21,40 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
 
-/** The notices that a case asks for now: whom each reaches by mail, and how far it has come. */
+/**
+ * Finds the notices that a case currently requires, with their email recipients and delivery
+ * progress.
+ */
 public record Notices(Request request, Request.Opened opened) {
-  /** How the rows of a notice end that was given, or is not asked for any more. */
+  /**
+   * The final reason code on the outbox rows of a notice that was given or is no longer required.
+   */
   public static final String SETTLED = "settled";
 
-  /** As the notice stands where mails wait. */
+  /** Returns the key that identifies a notice in the outbox. */
   static String about(String review, String step) {
     return review + "/" + step;
   }
 
-  /** The step that such a row is about. */
+  /** Returns the step that a notice's outbox row refers to. */
   public static StepOf step(OutboxRow row) {
     int slash = row.about().indexOf('/');
     return new StepOf(row.about().substring(0, slash), row.about().substring(slash + 1));
   }
 
-  /** What the mail says it is about: the policy's own words, or what it calls the step. */
+  /**
+   * Returns the topic of the email: the policy's wording if it has one, otherwise the step name.
+   */
   static String says(ReviewStanding review, Step step) {
     return review.type().mails(step.id()).notice().orElse(step.name());
   }
 
-  /** Those of a partnership of which it is not settled whether they were given. */
+  /** Returns a partnership's notice rows that have not yet been settled. */
   public static List<OutboxRow> unsettled(Telling telling) {
     return telling.tx().outbox().ofKind(telling.p(), MailKind.NOTICE.code(), SETTLED);
   }
 
-  /** All that are for whoever asks to send, in the order of the policy. */
+  /** Returns the notices that the caller is responsible for sending, in policy order. */
   public List<NoticeView> all() {
     Set<Theirs> theirs = Engine.theirs(opened.caseFile(), opened.assessment(), request.person());
     return opened.undeclared().isEmpty()
@@ -58,7 +65,7 @@ public record Notices(Request request, Request.Opened opened) {
         : List.of();
   }
 
-  /** The one of this step; empty where it is none that is to be given now. */
+  /** Returns the notice for a step, or empty if the step is not a currently required notice. */
   public Optional<NoticeView> of(String review, String step) {
     return opened
         .assessment()

@@ -19,15 +19,16 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 
 /**
- * The mails whose turn it is, one after the other, for the job that sends them. Each is claimed
- * first, so that it goes out once however many nodes run; one whose node stopped is given out again
- * with the same id.
+ * Supplies due emails from the outbox to the sending job, one at a time.
+ *
+ * <p>Each is claimed first, so that only one node sends it. If that node fails, the email is
+ * supplied again with the same id.
  */
 @ApplicationScoped
 public class OutgoingMail {
   private static final String LEASE = "mail";
 
-  /** Nobody waits longer than this because more and more is added. */
+  /** The longest that batching may delay an email while items keep arriving. */
   private static final Duration LONGEST = Duration.ofMinutes(10);
 
   private static final LocalTime DAILY = LocalTime.of(7, 0);
@@ -36,7 +37,7 @@ public class OutgoingMail {
   private final Policies policies;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected OutgoingMail() {
     this.store = null;
@@ -52,21 +53,21 @@ public class OutgoingMail {
   }
 
   /**
-   * The partnerships whose turn it is; none while another node has the lease. Nothing leaves a
-   * sandbox.
+   * Acquires the lease and returns the partnerships to process, or none if another node holds it.
+   * Sandboxes are excluded.
    *
    * @param holder the name of this node
-   * @param length for how long no other node does it
+   * @param length the duration of the lease
    */
   public List<PartnershipId> turn(String holder, Duration length) {
     return sending().turn(LEASE, holder, length);
   }
 
-  /** Claims the next mail and writes it. Empty when there is none, or nobody may write any more. */
+  /** Claims and renders the next email. Empty if none is due or the partnership is closed. */
   public Optional<WrittenMail> next(PartnershipId p) {
     Optional<Optional<WrittenMail>> taken = take(p);
     while (taken.isPresent() && taken.get().isEmpty()) {
-      taken = take(p); // nothing was left to say in that one
+      taken = take(p); // nothing in that email still applied; try the next
     }
     return taken.flatMap(written -> written);
   }
@@ -95,12 +96,12 @@ public class OutgoingMail {
     return new Outbox.Ready(now, now.minus(Telling.QUIET), now.minus(LONGEST), daily);
   }
 
-  /** The mail server took it. */
+  /** Marks an email as accepted by the mail server. */
   public void sent(WrittenMail mail) {
     sending().sent(mail.partnership(), mail.id());
   }
 
-  /** It did not go out; where that may pass, it is tried again. */
+  /** Records a failed delivery. A transient failure is retried. */
   public void failed(WrittenMail mail, WhyNotSent why) {
     sending().failed(mail.partnership(), mail.id(), why.code(), why.last());
   }

@@ -15,13 +15,15 @@ import org.candour.journal.Subject;
 import org.candour.tenancy.PersonId;
 
 /**
- * Links by which people come in who were invited. One is made when its mail is written, so that
- * what it says is kept nowhere; a mail that is tried again has another.
+ * Issues the links with which invited people accept their invitations.
+ *
+ * <p>A link is generated when its email is rendered, so its secret is never stored. A retried email
+ * gets a new link.
  */
 public record PersonLinks(Telling telling) {
   private static final String ABOUT = "invitation";
 
-  /** Has the mail sent, at once and by itself. */
+  /** Enqueues the invitation as a separate, immediate email. */
   public void send(InvitedPerson its) {
     OutboxRow row =
         OutboxRow.of(
@@ -35,7 +37,7 @@ public record PersonLinks(Telling telling) {
     telling.tx().outbox().put(telling.p(), List.of(row.alone(telling.now())));
   }
 
-  /** A link to hand over. */
+  /** Generates a link to be passed on manually. */
   public MadeLink made(InvitedPerson its, String name) {
     Secret secret = Secret.made();
     telling
@@ -48,7 +50,10 @@ public record PersonLinks(Telling telling) {
     return new MadeLink(telling.p(), name, secret, its.until());
   }
 
-  /** The link for a mail; empty where they came in, are not invited any more, or were again. */
+  /**
+   * Generates the link for an outbox row. Empty if the invitation was accepted, withdrawn,
+   * superseded or has expired.
+   */
   Optional<MadeLink> now(OutboxRow row) {
     return invited(row.person())
         .filter(its -> its.waits() && telling.now().isBefore(its.until()))

@@ -12,23 +12,23 @@ import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Tells people that a version of the policy waits for them, came back, or is to be looked at. */
+/** Notifies users that a policy version awaits their approval, was returned or needs checking. */
 public record PolicyToTell(Telling telling) {
-  /** What there is to tell. */
+  /** The reason for the notification. */
   public enum News {
-    /** It waits for their approval. */
+    /** The version awaits the recipient's approval. */
     APPROVE,
-    /** What they wrote was returned to be changed. */
+    /** The recipient's draft was returned for changes. */
     RETURNED,
-    /** It was made from a version that was withdrawn, and has its changes too. */
+    /** The version is based on a withdrawn version and still contains its changes. */
     KEEPS
   }
 
   /**
-   * Each of them is told once.
+   * Notifies each person once.
    *
-   * @param version the one that they are to look at
-   * @param occurrence what makes it another one when a number is used again
+   * @param version the version to look at
+   * @param occurrence a deduplication key that distinguishes reuses of a version number
    */
   public void tell(Collection<PersonId> people, News news, int version, String occurrence) {
     telling.tell(
@@ -39,7 +39,7 @@ public record PolicyToTell(Telling telling) {
         occurrence);
   }
 
-  /** The words for it; none where it no longer waits, or has its day. */
+  /** Renders the line. Empty if the version is no longer pending or has already taken effect. */
   Optional<Line> line(String about) {
     String[] parts = about.split("/", 2);
     int version = Integer.parseInt(parts[1]);

@@ -13,19 +13,21 @@ import org.candour.casework.store.opening.SandboxId;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What mails and callbacks have in common once they are taken from the outbox: whose turn it is,
- * and what becomes of one that was sent or was not.
+ * Outbox delivery logic shared by emails and webhooks: leasing, and recording success or failure.
  */
 public record Sending(Store store, InstantSource clock) {
-  /** Longer than sending one can take with all its time-outs. */
+  /**
+   * How long a claimed message stays reserved. Longer than one delivery can take with all its
+   * timeouts.
+   */
   public static final Duration CLAIM = Duration.ofMinutes(15);
 
   /**
-   * The partnerships whose turn it is; none while another node has the lease. Nothing leaves a
-   * sandbox.
+   * Acquires the lease and returns the partnerships to process, or none if another node holds it.
+   * Sandboxes are excluded.
    *
    * @param holder the name of this node
-   * @param length for how long no other node does it
+   * @param length the duration of the lease
    */
   public List<PartnershipId> turn(String lease, String holder, Duration length) {
     return store.untilDone(
@@ -38,7 +40,10 @@ public record Sending(Store store, InstantSource clock) {
                 : List.of());
   }
 
-  /** It was taken. That has to be sure, or it goes again. */
+  /**
+   * Marks a message as delivered. Retries until the commit is certain, because otherwise the
+   * message would be sent again.
+   */
   public void sent(PartnershipId p, String id) {
     store.untilSure(
         tx -> {
@@ -48,10 +53,10 @@ public record Sending(Store store, InstantSource clock) {
   }
 
   /**
-   * It was not. Where that may pass it is tried again, for three days.
+   * Records a failed delivery. A transient failure is retried for up to three days.
    *
-   * @param last whether trying again would come to the same
-   * @return when it is tried again; empty once somebody has to see to it
+   * @param last whether the failure is permanent
+   * @return the time of the next retry; empty if manual action is needed
    */
   public Optional<Instant> failed(PartnershipId p, String id, String why, boolean last) {
     return store.untilSure(

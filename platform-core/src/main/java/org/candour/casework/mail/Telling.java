@@ -17,25 +17,27 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Tells people by mail, in the transaction of the entry that it tells about: both are written, or
- * neither. What is put here is ids; {@link MailLines} finds the words when it is sent.
+ * Enqueues emails in the same transaction as the entry they report (transactional outbox). Only ids
+ * are stored; {@link MailLines} renders the text at send time.
  */
 public record Telling(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
-  /** So long nothing must have been added before a person's things go out together. */
+  /** How long a person must have had no new notifications before their batch is sent. */
   static final Duration QUIET = Duration.ofMinutes(2);
 
   public static Telling of(Request request) {
     return new Telling(request.partnership(), request.tx(), request.data(), request.now());
   }
 
-  /** Who can be told. Nobody is in a sandbox: its people are invented. */
+  /**
+   * Returns the people who can be emailed. Always empty in a sandbox, whose users are demo users.
+   */
   public Set<PersonId> reached() {
     return SandboxId.is(p) ? Set.of() : data.reached();
   }
 
   /**
-   * Whether something is for this person, or for somebody for whom they cover today. What opens for
-   * them is another question.
+   * Returns whether a task is assigned to the person or to anyone they cover for today. Does not
+   * check access.
    */
   boolean isFor(PersonId person, Predicate<PersonId> theirs) {
     return theirs.test(person)
@@ -43,11 +45,11 @@ public record Telling(PartnershipId p, Store.Tx tx, PartnershipData data, Instan
   }
 
   /**
-   * Each of these is told once, unless they have no address.
+   * Enqueues one notification for each person who has an email address.
    *
-   * @param subject the case, or the journal of a body, by its id
-   * @param about what in it, as ids
-   * @param occurrence what makes it another one when the same comes again
+   * @param subject the id of the case or of the body's journal
+   * @param about the ids of the item within the subject
+   * @param occurrence a deduplication key that distinguishes repeats of the same item
    */
   public void tell(
       Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence) {
@@ -66,7 +68,10 @@ public record Telling(PartnershipId p, Store.Tx tx, PartnershipData data, Instan
     }
   }
 
-  /** A notice goes at once, also to whoever gets one mail a day: it counts from when it went. */
+  /**
+   * Gives meetings and notices their own email. A notice is sent immediately, even to digest users,
+   * because it counts from the time it was sent.
+   */
   private OutboxRow alone(MailKind kind, OutboxRow row) {
     return switch (kind) {
       case MEETING -> row.alone(now.plus(QUIET));

@@ -23,17 +23,18 @@ import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whom a notice is for. It is given once all of them were told, by mail or otherwise.
+ * The recipients of a notice. The notice is given once all of them have been notified, by email or
+ * otherwise.
  *
- * @param told whom a mail has reached since there is what it tells of
- * @param to who can be told by mail and was not
- * @param without who has no work email address and was not told
- * @param others who has nobody here to be told for them, by name
+ * @param told those already emailed since the event being notified
+ * @param to those who can be emailed and have not been
+ * @param without those not yet notified who have no work email address
+ * @param others the names of recipients that have no user in the partnership to receive the notice
  */
 public record ToBeTold(
     Set<PersonId> told, Set<PersonId> to, Set<PersonId> without, List<String> others) {
 
-  /** As a case stands. */
+  /** Resolves the recipients from the current state of a case. */
   public static ToBeTold of(
       Telling telling,
       String caseId,
@@ -57,7 +58,10 @@ public record ToBeTold(
     return new ToBeTold(told, to, without, others.stream().distinct().toList());
   }
 
-  /** An entry names whom it was sent to. Only the outbox knows whom the mail has reached. */
+  /**
+   * Uses the outbox, because an entry lists only the intended recipients, not the actual
+   * deliveries.
+   */
   private static Stream<PersonId> toldByMail(
       Telling telling, String caseId, List<KnownEntry> sent) {
     Set<String> places =
@@ -71,8 +75,8 @@ public record ToBeTold(
   }
 
   /**
-   * The entries that sent it since there is what it tells of, and since it was last given. What is
-   * decided anew is told to everybody anew.
+   * Returns the entries that sent the notice since the event being notified and since it was last
+   * given. A new decision is notified to everyone again.
    */
   static List<KnownEntry> sent(
       CaseFile caseFile, Assessment whole, ReviewStanding review, Step.Obligation duty) {
@@ -96,19 +100,22 @@ public record ToBeTold(
         .toList();
   }
 
-  /** Whether it leads to the notice. What agencies add to their answers makes it no other one. */
+  /**
+   * Returns whether the step leads to the notice. Additions to agency returns do not require a new
+   * notice.
+   */
   private static boolean isBefore(StepStanding its, Step.Obligation duty, ReviewType type) {
     return !(its.step().owner() instanceof Owner.ByAgency)
         && !its.step().id().equals(duty.id())
         && type.from(its.step().id()).contains(duty.id());
   }
 
-  /** Everybody who gets it by mail, whether or not it has reached them. */
+  /** Returns all email recipients, whether or not their email has been delivered. */
   Set<PersonId> byMail() {
     return Stream.concat(told.stream(), to.stream()).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether everybody was told. */
+  /** Returns whether every recipient has been notified. */
   public boolean isNobody() {
     return to.isEmpty() && without.isEmpty() && others.isEmpty();
   }

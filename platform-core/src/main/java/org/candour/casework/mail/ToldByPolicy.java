@@ -18,8 +18,8 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Finds the words for whoever the policy has told of a case that need not be theirs: by a notice,
- * or because others are late. Where the case does not open for them, they learn whom to ask.
+ * Renders notices and overdue alerts for the recipients named by the policy, who may not be
+ * involved in the case. A recipient without access is told whom to ask.
  */
 record ToldByPolicy(Instant now) {
 
@@ -51,7 +51,7 @@ record ToldByPolicy(Instant now) {
         List.of("work"));
   }
 
-  /** As long as the step is to be done, and they are still among those it goes to. */
+  /** Renders a notice only while the step is outstanding and the person is still a recipient. */
   private static Optional<Line> notice(OutboxRow row, CaseRow its, PartnershipData.Loaded loaded) {
     StepOf of = Notices.step(row);
     return loaded
@@ -95,7 +95,7 @@ record ToldByPolicy(Instant now) {
                     where(its)));
   }
 
-  /** An action, by its number and by whom it is owed: nothing of what is to be done. */
+  /** Renders an overdue action by number and owner only, without its text. */
   private Optional<Line> action(String about, CaseRow its, PartnershipData.Loaded loaded) {
     String number = ActionsToTell.number(about);
     return loaded

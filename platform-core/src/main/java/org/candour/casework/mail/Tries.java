@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.store.mail.OutboxRow;
 
-/** When a mail is tried again: after 1, 5 and 30 minutes, then every hour, for three days. */
+/**
+ * The retry schedule for outbox messages: after 1, 5 and 30 minutes, then hourly, for three days.
+ */
 final class Tries {
-  /** What is older is given up, and is not begun with either. */
+  /** Older messages are neither retried nor sent for the first time. */
   static final Duration GIVEN_UP = Duration.ofDays(3);
 
   private static final List<Duration> FIRST =
@@ -17,7 +19,7 @@ final class Tries {
 
   private Tries() {}
 
-  /** Empty once it is given up. */
+  /** Returns the time of the next attempt, or empty once the message has expired. */
   static Optional<Instant> next(OutboxRow row, Instant now) {
     Duration wait = row.tries() <= FIRST.size() ? FIRST.get(Math.max(0, row.tries() - 1)) : THEN;
     return Optional.of(now.plus(wait)).filter(then -> then.isBefore(row.putAt().plus(GIVEN_UP)));

@@ -2,24 +2,24 @@ package org.candour.casework.mail;
 
 import java.util.Locale;
 
-/** Why a mail did not go out, in words for the business unit. */
+/** The reason an email was not delivered, with a message for the business unit. */
 public enum WhyNotSent {
-  /** Their address was taken away after something was to be told. */
+  /** The recipient's address was removed after the email was queued. */
   NO_ADDRESS(true, "No work email address is known.", "Add it on the page of the person."),
-  /** The mail server said no to this address or this mail, for good. */
+  /** The mail server permanently rejected the address or the message. */
   REFUSED(
       true,
       "The mail server did not take it: the address may be wrong, or no longer be there.",
       "Check the address on the page of the person, then send it again."),
-  /** The database was restored from a backup that was made while it waited. */
+  /** The database was restored from a backup taken while the email was queued. */
   RESTORED(
       true,
       "It was waiting when the backup was made that this service was restored from, so it may have"
           + " gone out since.",
       "If it did not, send it again."),
-  /** The mail server said that it cannot now. */
+  /** The mail server reported a temporary failure. */
   NOT_NOW(false, "The mail server would not take it yet.", "We try again."),
-  /** There was no answer, or no way to sign in there. */
+  /** The mail server did not respond, or authentication failed. */
   AWAY(
       false,
       "The mail server could not be reached.",
@@ -35,22 +35,22 @@ public enum WhyNotSent {
     this.remedy = remedy;
   }
 
-  /** Whether trying again would come to the same. */
+  /** Returns whether the failure is permanent, so that a retry is pointless. */
   public boolean last() {
     return last;
   }
 
-  /** What happened. */
+  /** Returns the description of the failure. */
   public String says() {
     return says;
   }
 
-  /** What to do about it. */
+  /** Returns the advice on what to do. */
   public String remedy() {
     return remedy;
   }
 
-  /** As it is kept. */
+  /** Returns the stored code. */
   public String code() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

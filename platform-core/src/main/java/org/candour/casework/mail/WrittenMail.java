@@ -8,14 +8,14 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * A mail as it is to be sent. It holds references, what the policy calls a step, and days: nothing
- * that anybody typed into a case.
+ * A rendered email. It contains references, step names from the policy and dates, but no text
+ * entered in a case.
  *
- * @param id always the same for the same mail, however often it is tried
- * @param from what the partnership is called
- * @param parts what it tells, by kind
- * @param door the address, without the service's own, by which somebody comes in who is not here
- *     yet: all that it tells leads there
+ * @param id the message id, which is the same on every retry
+ * @param from the name of the partnership
+ * @param parts the content, grouped by kind
+ * @param door for a new user, the path of the invitation link, to which every link in the email
+ *     then points
  */
 public record WrittenMail(
     PartnershipId partnership,
@@ -28,7 +28,7 @@ public record WrittenMail(
     List<Part> parts,
     Optional<Invitation> invitation,
     Optional<String> door) {
-  /** A mail to somebody who is here. */
+  /** Creates an email to an existing user. */
   public WrittenMail(
       PartnershipId partnership,
       String id,
@@ -48,9 +48,9 @@ public record WrittenMail(
   }
 
   /**
-   * What is told of one kind.
+   * The items of one kind.
    *
-   * @param own what the policy says besides; empty for nothing
+   * @param own the policy's extra text; empty if there is none
    */
   public record Part(String heading, String own, List<Line> lines) {
     public Part {
@@ -59,10 +59,10 @@ public record WrittenMail(
   }
 
   /**
-   * One thing.
+   * One item in an email.
    *
-   * @param more which case it is in and by when, in a sentence or two
-   * @param where its page is, below the partnership's: each part of the address
+   * @param more a sentence or two giving the case and due date
+   * @param where the path segments of its page, relative to the partnership's URL
    */
   public record Line(String what, String more, List<String> where) {
     public Line {
@@ -71,12 +71,12 @@ public record WrittenMail(
   }
 
   /**
-   * A meeting as it stands in people's calendars.
+   * A meeting as a calendar event.
    *
-   * @param uid the same for the meeting whatever becomes of it
-   * @param number one higher with each change
-   * @param moved whether it is at another time than it was called for
-   * @param link where people join it online; empty for nowhere
+   * @param uid the identifier, which is stable across changes
+   * @param number the revision number, incremented on each change
+   * @param moved whether the meeting was rescheduled
+   * @param link the URL for joining online; empty if there is none
    */
   public record Invitation(
       String uid,

@@ -1,6 +1,6 @@
 /**
- * Mail: what people are told, put into the outbox with the entry that it tells about, and written
- * when it is sent. No mail holds a personal detail or a word that somebody typed.
+ * Email notifications. Each is put in the outbox together with the entry it reports, and is
+ * rendered when it is sent. No email contains personal details or user-entered text.
  */
 @NullMarked
 package org.candour.casework.mail;

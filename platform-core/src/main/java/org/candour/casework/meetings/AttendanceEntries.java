@@ -27,7 +27,10 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.candour.time.When;
 
-/** Who comes, goes, chairs and stands aside at one meeting, and what was recorded wrongly of it. */
+/**
+ * Handles attendance commands for one meeting: arrivals, departures, taking the chair, declaring an
+ * interest and corrections.
+ */
 record AttendanceEntries(MeetingEntries work, String meeting) {
 
   private Happening comingOrGoing(Command.OnMeeting command) {
@@ -47,7 +50,7 @@ record AttendanceEntries(MeetingEntries work, String meeting) {
     return new Happening.InterestDeclared(meeting, it.item(), it.person());
   }
 
-  /** Who comes back as something else has left first, in the same transaction. */
+  /** Changes how a person attends by recording a departure and a new arrival in one transaction. */
   PartnershipData.Journal otherwise(
       Command.AttendOtherwise it, BodyFile bodyFile, PartnershipData.Journal journal) {
     Happening left = comingOrGoing(new Command.Depart(it.as().person()));
@@ -66,8 +69,8 @@ record AttendanceEntries(MeetingEntries work, String meeting) {
   }
 
   /**
-   * What was wrong is withdrawn, and every case whose decision rests on it is told who was there
-   * when it was taken.
+   * Withdraws the incorrect entry, and records the corrected attendance in every case whose
+   * decision depends on it.
    */
   PartnershipData.Journal correct(
       Command.CorrectAttendance it, BodyFile bodyFile, PartnershipData.Journal journal) {
@@ -79,8 +82,8 @@ record AttendanceEntries(MeetingEntries work, String meeting) {
   }
 
   /**
-   * Somebody comes, goes, takes the chair or stands aside. Where it is said of an item that was
-   * settled meanwhile, its case is told.
+   * Records an arrival, departure, change of chair or interest. If it affects an item that has
+   * already been concluded, that item's case is updated.
    */
   PartnershipData.Journal record(
       Command.OnMeeting command, BodyFile bodyFile, PartnershipData.Journal journal) {
@@ -100,9 +103,12 @@ record AttendanceEntries(MeetingEntries work, String meeting) {
   }
 
   /**
-   * An interest in an item is a conflict of interest in its case, so that the case is closed to
-   * whoever has it. Where that may not be declared (about others by somebody who is no chair, or of
-   * the last person of the business unit who can open the case), they only stand aside.
+   * Records an interest in an item as a conflict of interest in its case, which removes the
+   * person's access.
+   *
+   * <p>If the conflict cannot be declared, the person only stands aside. That happens when a user
+   * other than a chair declares it for another person, or when it concerns the last member of the
+   * business unit with access.
    */
   private void conflict(Happening.InterestDeclared interest, BodyFile bodyFile) {
     Engine.assess(bodyFile, meeting, work.now())
@@ -122,9 +128,8 @@ record AttendanceEntries(MeetingEntries work, String meeting) {
   }
 
   /**
-   * Tells the cases whose decisions rest on these items who was there when they were taken. That
-   * may undo a decision, so it is for the business unit alone, and for nobody to whom the case is
-   * closed.
+   * Records the attendance at decision time in the cases of the matching items. This may invalidate
+   * a decision, so it requires a member of the business unit with access to the case.
    */
   private PartnershipData.Journal told(
       PartnershipData.Journal after, BiPredicate<String, When> which) {
@@ -170,7 +175,7 @@ record AttendanceEntries(MeetingEntries work, String meeting) {
     return after;
   }
 
-  /** When each item of this meeting was concluded last. */
+  /** Returns when each item of the meeting was last concluded. */
   private Map<String, When> concluded(PartnershipData.Journal journal) {
     Map<String, When> concluded = new LinkedHashMap<>();
     for (Entry entry : journal.entries()) {

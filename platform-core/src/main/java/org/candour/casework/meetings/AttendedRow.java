@@ -3,10 +3,10 @@ package org.candour.casework.meetings;
 import java.util.List;
 
 /**
- * How often a member was at the meetings of a body in the last twelve months.
+ * A member's attendance at a body's meetings over the last twelve months.
  *
- * @param apologies to how many they did not come, and had said so
- * @param deputies to how many of those they sent a deputy
+ * @param apologies the number of meetings missed with apologies
+ * @param deputies how many of those a deputy attended
  */
 public record AttendedRow(
     String person,

@@ -8,10 +8,10 @@ import org.candour.casework.request.PartnershipData;
 import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 
-/** The journal of a body, for what is said of one of its meetings elsewhere. */
+/** Lets other features append meeting-related entries to a body's journal. */
 public record BodyJournal(Change change, String body) {
 
-  /** Writes it if the engine admits it, and answers with its entry. */
+  /** Appends the event if the engine accepts it, and returns its entry. */
   public Entry add(String meeting, Happening what) {
     MeetingEntries entries = new MeetingEntries(new CaseEntries(change), body);
     PartnershipData.Journal journal = entries.journal();
@@ -21,7 +21,7 @@ public record BodyJournal(Change change, String body) {
     return entry;
   }
 
-  /** Writes what erases values, and removes them, if the engine admits it. */
+  /** Appends erasure events and erases the values, if the engine accepts them. */
   public void erase(List<Happening> what) {
     MeetingEntries entries = new MeetingEntries(new CaseEntries(change), body);
     entries.erase(entries.journal(), what);

@@ -11,19 +11,18 @@ import org.candour.journal.Entry;
 import org.candour.pathway.StandingDuty;
 
 /**
- * What comes round in a body outside any one review, as it stands on a day of London: how often it
- * meets, the duties that stand with it, what stands on its agendas.
+ * A body's recurring meetings, duties and agenda items as of a day in London time.
  *
- * @param body its id; empty for the duties that stand with no body
- * @param programme which meetings were held, are set, or are missing, by which rule
- * @param duties the duties that stand with it
- * @param standing how they stand: kept, set, still to come, overdue or missed
- * @param agenda what the framework puts on its agendas, in whichever months
- * @param done the entries that say a duty was done and were not taken back, newest first
- * @param notCounted those that were taken back, or reported without effect, newest first
- * @param mine the duties that whoever looks may record as done
- * @param names the names of the people whom the entries name
- * @param tag changes with every entry of its journal
+ * @param body the body id; empty for duties that belong to no body
+ * @param programme the required meetings, held, scheduled or missing, with their rules
+ * @param duties the body's duties
+ * @param standing the status of the duties: done, scheduled, open, overdue or missed
+ * @param agenda the framework's agenda items for all months
+ * @param done the entries that record a duty as done and have not been withdrawn, newest first
+ * @param notCounted the entries that were withdrawn or reported without effect, newest first
+ * @param mine the duties that the viewer may record as done
+ * @param names the names of the people mentioned in the entries
+ * @param tag the version tag, which changes with every entry in the body's journal
  */
 public record BodyView(
     Framework framework,
@@ -49,12 +48,11 @@ public record BodyView(
     names = Map.copyOf(names);
   }
 
-  /** How one duty stands. */
+  /** Returns the status of one duty. */
   public List<Recurring> standing(String duty) {
     return standing.stream().filter(its -> its.id().equals(duty)).toList();
   }
 
-  /** One of its duties. */
   public Optional<StandingDuty> duty(String id) {
     return duties.stream().filter(duty -> duty.id().equals(id)).findFirst();
   }

@@ -10,13 +10,13 @@ import org.candour.journal.Happening.ScrutinyNoted;
 import org.candour.time.When;
 
 /**
- * A scrutineer's challenge that nobody has answered: whoever decides is shown it.
+ * An unanswered challenge from a scrutineer, shown to the decision makers.
  *
- * @param text what the scrutineer said; empty once it was erased
+ * @param text the scrutineer's text; empty if erased
  */
 public record Challenge(long place, When since, String text) {
 
-  /** Those of a case, as its journal tells them. */
+  /** Returns the unanswered challenges in a case journal. */
   public static List<Challenge> unanswered(List<Entry> journal) {
     List<KnownEntry> known =
         KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::stands).toList();

@@ -14,8 +14,10 @@ import org.candour.casework.store.StoredPartnership;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Derives what comes round outside any one review anew, by the same code as when it is written. No
- * entry is written because time passed: a day that ends may only make something due, or missed.
+ * Rebuilds the deadline rows of recurring meetings and duties, using the same code as the write
+ * path.
+ *
+ * <p>The passing of time writes no entries. It can only make something due or missed.
  */
 @ApplicationScoped
 public class ComingRound {
@@ -25,7 +27,7 @@ public class ComingRound {
   private final Policies policies;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected ComingRound() {
     this.store = null;
@@ -41,10 +43,10 @@ public class ComingRound {
   }
 
   /**
-   * The open partnerships whose turn it is; none while another node has the lease.
+   * Acquires the lease and returns the open partnerships, or none if another node holds it.
    *
    * @param holder the name of this node
-   * @param length for how long no other node does it
+   * @param length the duration of the lease
    */
   public List<PartnershipId> turn(String holder, Duration length) {
     return store.untilDone(
@@ -54,7 +56,7 @@ public class ComingRound {
                 : List.of());
   }
 
-  /** Derives the due rows of every body of a partnership that is open. */
+  /** Rebuilds the deadline rows of every body in an open partnership. */
   public void derive(PartnershipId p) {
     store.untilDone(
         tx -> {

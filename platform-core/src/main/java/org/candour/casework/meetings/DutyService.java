@@ -22,18 +22,21 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.journal.Happening;
 import org.candour.pathway.StandingDuty;
 
-/** What comes round outside any one review: what is said of it, and how it is shown. */
+/** Commands and queries for recurring duties outside any review. */
 public record DutyService(CommandRunner runner, QueryRunner queries) {
 
   /**
-   * What comes round in a body: its programme of meetings, the duties that stand with it, its
-   * agenda. An empty id asks for the duties that stand with no body.
+   * Returns a body's meeting programme, duties and agenda. An empty id selects the duties that
+   * belong to no body.
    */
   public Optional<BodyView> of(Who who, String body) {
     return queries.find(who, ReadKind.CASE, request -> routines(request).of(who.person(), body));
   }
 
-  /** The bodies with which duties stand outside any one review, and those that stand with none. */
+  /**
+   * Returns the view of each body that has recurring duties, including the duties that belong to no
+   * body.
+   */
   public List<BodyView> all(Who who) {
     return queries
         .read(
@@ -47,7 +50,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** Says that a duty was done. */
+  /** Records that a duty was done. */
   public Outcome<BodyView> done(Who who, Command.DoDuty command, Terms terms) {
     Map<String, Value> answers = new HashMap<>();
     command.note().ifPresent(note -> answers.put(Happening.DutyDone.NOTE, new Value.Text(note)));
@@ -55,7 +58,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         who, command, command.duty(), terms, says(new Happening.DutyDone(command.duty(), answers)));
   }
 
-  /** Takes back that a duty was done. */
+  /** Withdraws the record that a duty was done. */
   public Outcome<BodyView> takenBack(Who who, Command.TakeBackDuty command, Terms terms) {
     return write(
         who,
@@ -69,7 +72,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
                 Map.of(Happening.Corrected.WITHDRAWN, new Value.YesNo(true)))));
   }
 
-  /** Erases for good what was said when a duty was done. */
+  /** Irreversibly erases the note recorded with a completed duty. */
   public Outcome<BodyView> erased(Who who, String duty, Command.Erase command, Terms terms) {
     return write(who, command, duty, terms, (entries, journal) -> entries.erase(journal, command));
   }

@@ -30,8 +30,10 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * Acts on the items of one meeting. Each may append to the journal of the body and to that of the
- * case; both are worked out first and then appended in the order of their ids.
+ * Handles commands on the agenda items of one meeting.
+ *
+ * <p>A command may append to both the body's journal and the case's. The appends are made in
+ * subject id order, which keeps the lock order consistent.
  */
 record ItemEntries(
     MeetingEntries work,
@@ -89,7 +91,7 @@ record ItemEntries(
         work.body(), meeting, item, caseId, Optional.of(review), Optional.of(step), state);
   }
 
-  /** Appends to the case and to the body, in the order of their ids. */
+  /** Appends to the case and to the body, in subject id order. */
   private PartnershipData.Journal both(
       CaseRow row, Happening inCase, PartnershipData.Journal journal, List<Entry> inBody) {
     return both(row, ofCase(row), inCase, journal, inBody);
@@ -141,7 +143,7 @@ record ItemEntries(
     return after;
   }
 
-  /** The copy that a decision rests on. */
+  /** Returns the snapshot of the sitting that is stored with a decision. */
   static Sitting sitting(ItemStanding item, PartnershipData.Journal journal) {
     Sitting s = item.sitting();
     return new Sitting(
@@ -158,7 +160,7 @@ record ItemEntries(
         s.aside());
   }
 
-  /** The body decides, or settles a disagreement that has come to it. */
+  /** Records the body's decision, or its settlement of a disagreement escalated to it. */
   PartnershipData.Journal decide(Command.DecideItem it) {
     ItemStanding item = item(it.item());
     CaseRow row = work.caseOf(item);
@@ -176,7 +178,7 @@ record ItemEntries(
     return conclude(row, ofCase, said, it.option(), item);
   }
 
-  /** Whether the body answers a decision of others, and takes none itself. */
+  /** Returns whether the body endorses another party's decision rather than making its own. */
   private boolean answers(ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
     return now(row, ofCase)
         .review(item.review())
@@ -190,7 +192,10 @@ record ItemEntries(
     return Engine.assess(work.change().data().asCaseFile(row.id(), ofCase), known, known);
   }
 
-  /** The body does not agree: its own question goes up, or the disagreement that it had goes on. */
+  /**
+   * Records that the body cannot agree. This raises a disagreement, or escalates the one that it
+   * was considering.
+   */
   PartnershipData.Journal disagree(Command.DisagreeOnItem it) {
     ItemStanding item = item(it.item());
     CaseRow row = work.caseOf(item);
@@ -209,7 +214,10 @@ record ItemEntries(
     return conclude(row, ofCase, goesUp, "disagreement", item);
   }
 
-  /** Where this body has a disagreement, or settled it: the number of the rung it goes to next. */
+  /**
+   * Returns the next escalation level, if this body is considering a disagreement or has settled
+   * one.
+   */
   private Optional<Integer> onLadder(
       ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
     Assessment now = now(row, ofCase);

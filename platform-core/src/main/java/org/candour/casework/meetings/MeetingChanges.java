@@ -28,8 +28,8 @@ import org.candour.rule.Reason;
 import org.candour.time.When;
 
 /**
- * A meeting is moved or called off, with all that hung on it: each case that it was still to decide
- * is told in the same transaction.
+ * Reschedules or cancels a meeting, and updates every case with an undecided item in the same
+ * transaction.
  */
 record MeetingChanges(
     MeetingEntries work,
@@ -94,7 +94,7 @@ record MeetingChanges(
                 MeetingService.CALLED_OFF));
   }
 
-  /** What it was still to decide, in the order of the cases' ids. */
+  /** Returns the undecided items, in case id order. */
   private List<ItemStanding> open() {
     return standing.items().stream()
         .filter(item -> item.concluded().isEmpty())
@@ -102,7 +102,7 @@ record MeetingChanges(
         .toList();
   }
 
-  /** Appends to the body and to each case, in the order of their ids. */
+  /** Appends to the body and to each case, in subject id order. */
   private PartnershipData.Journal told(Happening inBody, Function<ItemStanding, Happening> inCase) {
     List<Entry> entries = work.admitted(bodyFile, journal, inBody);
     List<Reason> against = new ArrayList<>();
@@ -123,7 +123,10 @@ record MeetingChanges(
     return item.caseId().compareTo(work.subject()) < 0;
   }
 
-  /** Tells a case; what stands against that comes back, so that all of it is said at once. */
+  /**
+   * Appends to a case and returns any reasons for refusal, so that all of them can be reported
+   * together.
+   */
   private List<Reason> tell(ItemStanding item, Happening what) {
     CaseRow row = work.caseOf(item);
     CaseEntries cases = work.cases();
@@ -143,7 +146,10 @@ record MeetingChanges(
     }
   }
 
-  /** Whether nothing of it is left to be decided, so that no day for it can be wrong. */
+  /**
+   * Returns whether the step has already been decided, in which case no meeting date can conflict
+   * with it.
+   */
   private boolean settledElsewhere(
       ItemStanding item, CaseRow row, PartnershipData.Journal journalOfCase) {
     return Engine.assess(
@@ -156,7 +162,9 @@ record MeetingChanges(
         .orElse(true);
   }
 
-  /** Whoever may not open the case is told of the rule, and nothing of the case. */
+  /**
+   * Prefixes the reason with its case. A user without access to the case is shown only the rule.
+   */
   private Reason ofCase(CaseRow row, Reason reason) {
     return work.change().request().reads(row.id(), ReviewType.OF_CASE)
         ? new Reason(

@@ -35,7 +35,7 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 import org.candour.time.When;
 
-/** Commands on one meeting, within one transaction. */
+/** Handles commands on one meeting within a transaction. */
 record MeetingEntries(CaseEntries cases, String body) {
 
   Change change() {
@@ -66,7 +66,7 @@ record MeetingEntries(CaseEntries cases, String body) {
     return change().data().bodyFile(body, journal, meeting, now());
   }
 
-  /** The body's journal after a command. */
+  /** The body's journal after a command, with the meeting id. */
   record Grown(PartnershipData.Journal journal, String meeting) {}
 
   Grown call(When startsAt, Mode mode) {
@@ -102,7 +102,7 @@ record MeetingEntries(CaseEntries cases, String body) {
     return new PartnershipData.Journal(all, head);
   }
 
-  /** Erases what the engine admits: the body's journal, read again. */
+  /** Erases the values if the engine accepts the command, and returns the reloaded journal. */
   PartnershipData.Journal erase(PartnershipData.Journal journal, Command.Erase it) {
     return eraseValues(journal, ErasedValues.what(it, journal.entries()));
   }
@@ -115,7 +115,10 @@ record MeetingEntries(CaseEntries cases, String body) {
     return erase(journal, List.of(what));
   }
 
-  /** What minutes note about a case is of that case: it has to open, and not be on hold. */
+  /**
+   * Notes about a case in the minutes belong to that case, so erasing them requires access to it
+   * and no hold on it.
+   */
   private void mayLoseNotes(String caseId) {
     if (!change().request().opens(caseId)) {
       throw noSuchItem();
@@ -197,7 +200,7 @@ record MeetingEntries(CaseEntries cases, String body) {
     return after;
   }
 
-  /** Whoever is to come in somebody's place gets the invitation that they had. */
+  /** Records the response. A deputy attending instead is sent the invitation. */
   private PartnershipData.Journal answered(
       Command.AnswerInvitation it,
       BodyFile bodyFile,
@@ -230,8 +233,8 @@ record MeetingEntries(CaseEntries cases, String body) {
   }
 
   /**
-   * Whoever is not told of an item finds none. Who is only invited to it may declare an interest in
-   * it and no more.
+   * Refuses an item that the caller cannot see as if it did not exist. A person who is only invited
+   * to an item may declare an interest in it, and nothing else.
    */
   private void told(ItemStanding item, MeetingStanding standing, Command.OnMeeting command) {
     if (command instanceof Command.DeclareInterest
@@ -249,7 +252,7 @@ record MeetingEntries(CaseEntries cases, String body) {
     }
   }
 
-  /** The same of an item that there is not and of one that somebody is not told of. */
+  /** Returns the refusal used both for a missing item and for one hidden from the caller. */
   static Undone noSuchItem() {
     return new Undone(
         new Outcome.Refused<>(
@@ -264,7 +267,10 @@ record MeetingEntries(CaseEntries cases, String body) {
         .orElseThrow(() -> new Undone(new Outcome.NotFound<>("case")));
   }
 
-  /** What is reported rests on the meeting as it stood then: somebody may have left since. */
+  /**
+   * Returns the time at which to assess the meeting. A late report uses the time of the event,
+   * because attendees may have left since.
+   */
   private Instant asOf() {
     return notAfterNow(change().happened());
   }

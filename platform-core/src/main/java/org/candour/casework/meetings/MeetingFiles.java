@@ -13,15 +13,15 @@ import org.candour.journal.Entry;
 import org.candour.journal.Happening.MeetingFileAttached;
 import org.candour.journal.Subject;
 
-/** Files of a meeting, for those who see {@linkplain MeetingView#files its files}. */
+/** Access to a meeting's files, for users who may see {@linkplain MeetingView#files its files}. */
 public record MeetingFiles(Request request) {
 
-  /** The meeting, when its files are for whoever asks. */
+  /** Returns the meeting if the caller may see its files. */
   public Optional<MeetingView> open(String body, String meeting) {
     return new MeetingViews(request).of(body, meeting, journal(body)).filter(MeetingView::files);
   }
 
-  /** What was attached to it, as the body's journal says. */
+  /** Returns the entries of the body's journal that attach files to the meeting. */
   public List<Entry> entries(String body, String meeting) {
     return journal(body).entries().stream()
         .filter(e -> e.what() instanceof MeetingFileAttached it && it.meeting().equals(meeting))
@@ -32,13 +32,13 @@ public record MeetingFiles(Request request) {
     return request.data().journal(Subject.ofBody(body), Ids.ofBody(body));
   }
 
-  /** Ends the change where a file may not be attached to this meeting. */
+  /** Rolls back the command if the file may not be attached to the meeting. */
   public static void judge(Change change, String body, MeetingFileAttached what) {
     MeetingEntries entries = entries(change, body, what.meeting());
     admitted(entries, entries.journal(), what);
   }
 
-  /** Attaches it, and answers with the place of the entry that says so. */
+  /** Attaches the file and returns the sequence number of the entry. */
   public static long attach(Change change, String body, MeetingFileAttached what) {
     MeetingEntries entries = entries(change, body, what.meeting());
     PartnershipData.Journal journal = entries.journal();

@@ -28,9 +28,9 @@ import org.candour.journal.Subject;
 import org.candour.time.Civil;
 import org.candour.time.When;
 
-/** What is done with meetings, and how one is shown. */
+/** Commands and queries on meetings. */
 public record MeetingService(CommandRunner runner, QueryRunner queries) {
-  /** How the index of meetings marks one that is not held. */
+  /** The state of a cancelled meeting in the meeting projection. */
   static final String CALLED_OFF = "called-off";
 
   /** Calls a meeting of a body. */
@@ -44,7 +44,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         where -> again(who, body, where));
   }
 
-  /** Calls a meeting of a body for a decision of a case: both are written, or neither. */
+  /** Calls a meeting and lists a case's decision on its agenda, atomically. */
   public Outcome<MeetingView> call(
       Who who, Command.CallMeeting calls, Command.ListItem item, Terms terms) {
     return runner.write(
@@ -60,7 +60,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         where -> again(who, calls.body(), where));
   }
 
-  /** A command on a meeting. */
+  /** Executes a command on a meeting. */
   public Outcome<MeetingView> on(
       Who who, String body, String meeting, Command.OnMeeting command, Terms terms) {
     return runner.write(
@@ -105,8 +105,8 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * What is to be said of days that are proposed for a decision of a case, before one is set; of
-   * days of which nothing is to be said, nothing.
+   * Returns warnings about candidate dates for a case's decision. Dates without warnings are
+   * omitted.
    */
   public Map<LocalDate, List<String>> proposed(
       Who who, Command.ListItem item, Set<LocalDate> days) {
@@ -121,12 +121,12 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         .orElse(Map.of());
   }
 
-  /** The same of a day of a meeting that is called for no case yet. */
+  /** Returns warnings about a candidate date for a meeting that has no cases yet. */
   public List<String> proposed(Who who, LocalDate day) {
     return queries.read(who, request -> new ProposedDays(request).of(day)).orElse(List.of());
   }
 
-  /** The same of a day to which a whole meeting is to be moved. */
+  /** Returns warnings about a candidate date for rescheduling a meeting. */
   public List<String> proposed(Who who, String body, String meeting, LocalDate day) {
     return queries
         .read(
@@ -143,8 +143,8 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * How often the members of a body were at its meetings in the last twelve months, for those who
-   * keep them and for the scrutineer.
+   * Returns the members' attendance over the last twelve months. Available to those who administer
+   * the body's meetings and to the scrutineer.
    */
   public List<AttendedRow> attendance(Who who, String body) {
     return queries.read(who, request -> attendance(request, body)).orElse(List.of());
@@ -174,8 +174,8 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * A meeting as it stands now, with the items that this person is told of. It is recorded for each
-   * case on its agenda that they are.
+   * Returns a meeting with the items visible to the user, and logs an access for each of their
+   * cases.
    */
   public Optional<MeetingView> view(Who who, String body, String meeting) {
     return queries.find(

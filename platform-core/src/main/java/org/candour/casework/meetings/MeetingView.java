@@ -12,22 +12,22 @@ import org.candour.framework.Framework;
 import org.candour.journal.Entry;
 
 /**
- * A meeting as somebody sees it.
+ * A meeting as shown to a user.
  *
- * @param caller who sees it, with where they stand in the partnership
+ * @param caller the viewer, with their roles in the partnership
  * @param seats the seats of the body
- * @param maySit who may be marked present, with the seats they may take and their agency
- * @param agenda what the framework puts on its agenda, beside the cases
+ * @param maySit the people who may be marked present, with their possible seats and their agency
+ * @param agenda the framework's agenda items, other than cases
  * @param cases the reference and title of each case on the agenda, by case id
- * @param closed why nobody works on its day; empty where it is a working day
- * @param mayChange whether whoever sees it may move it or call it off
- * @param unsure why what was recorded of an item is not sure, by item
- * @param files whether its files are for whoever sees it
- * @param expected who is expected and what each has said; of those who do not keep the meetings of
- *     the body themselves alone
- * @param link where people join it online, for those who are expected or keep its meetings; empty
- *     for nowhere
- * @param keeps whether whoever looks keeps the meetings of the body, or scrutinises them
+ * @param closed the reason the meeting day is not a working day; empty if it is one
+ * @param mayChange whether the viewer may reschedule or cancel the meeting
+ * @param unsure the reasons an item's recorded outcome cannot be relied on, by item
+ * @param files whether the viewer may see the meeting's files
+ * @param expected the invitees and their responses; only the viewer's own unless they administer
+ *     the body's meetings
+ * @param link the URL for joining online, shown to invitees and administrators; empty if there is
+ *     none
+ * @param keeps whether the viewer administers or scrutinises the body's meetings
  */
 public record MeetingView(
     Caller caller,
@@ -51,7 +51,7 @@ public record MeetingView(
     expected = List.copyOf(expected);
   }
 
-  /** One whose files are not for whoever sees it, and at which nobody is expected. */
+  /** Creates a view with no file access and no invitees. */
   public MeetingView(
       Caller caller,
       Framework framework,
@@ -71,20 +71,20 @@ public record MeetingView(
         mayChange, unsure, false, List.of(), "", true);
   }
 
-  /** What whoever looks has said of whether they come; empty where they are not expected. */
+  /** Returns the viewer's own response, or empty if they are not invited. */
   public Optional<Invitee> own() {
     return expected.stream().filter(its -> its.person().equals(caller.who().person())).findFirst();
   }
 
-  /** Somebody with an appointment, who may be marked present. */
+  /** A person with an appointment, who may be marked present. */
   public record Candidate(
       String person, String name, String agency, List<String> seats, String capacity) {}
 
   /**
-   * What a case is called.
+   * The display details of a case on the agenda.
    *
-   * @param opens whether the case itself opens for whoever looks, and not this item alone
-   * @param challenges what a scrutineer challenges in it and nobody has answered
+   * @param opens whether the viewer has access to the whole case, not just this item
+   * @param challenges the scrutineer's unanswered challenges in the case
    */
   public record CaseLabel(
       String reference,

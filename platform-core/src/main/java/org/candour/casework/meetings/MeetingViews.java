@@ -47,14 +47,14 @@ import org.candour.time.At;
 import org.candour.time.Civil;
 import org.candour.wording.NameOrder;
 
-/** Puts together what a person sees of a meeting. */
+/** Builds the {@link MeetingView} for a user. */
 record MeetingViews(Request request) {
 
   private PartnershipId p() {
     return request.partnership();
   }
 
-  /** The meeting as this person may see it: with the items they are told of. */
+  /** Returns the meeting with only the items visible to the caller. */
   Optional<MeetingView> of(String body, String meeting, PartnershipData.Journal journal) {
     BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
     Optional<MeetingStanding> whole = Engine.assess(bodyFile, meeting, request.now());
@@ -73,7 +73,8 @@ record MeetingViews(Request request) {
   }
 
   /**
-   * All who are expected, for those who keep the meetings; for others what they said themselves.
+   * Returns all invitees to those who administer the meetings. Other users see only their own
+   * response.
    */
   private List<Invitee> expected(MeetingStanding whole, BodyFile bodyFile) {
     return new Invitees(bodyFile, whole)
@@ -89,9 +90,9 @@ record MeetingViews(Request request) {
   }
 
   /**
-   * Whether its files are for this person. They may speak of every case on the agenda: so they are
-   * for those who keep the meetings of the body and may see each item of this one, and for the
-   * scrutineer.
+   * Returns whether the caller may see the meeting's files. They may mention any case on the
+   * agenda, so the caller must administer or scrutinise the body's meetings and be able to see
+   * every item.
    */
   private boolean seesFiles(MeetingStanding whole, BodyFile bodyFile) {
     return keeps(whole)
@@ -100,8 +101,8 @@ record MeetingViews(Request request) {
   }
 
   /**
-   * The items on steps that this person may not see yet, or of cases in which they have first to
-   * declare something.
+   * Returns the items whose step the caller may not see yet, or whose case requires a declaration
+   * from them first.
    */
   private Set<String> unseen(MeetingStanding standing, BodyFile bodyFile) {
     boolean declaring =
@@ -172,7 +173,7 @@ record MeetingViews(Request request) {
         keeps(standing));
   }
 
-  /** Whether the engine would take it from them now that the meeting is not held. */
+  /** Returns whether the engine would accept a cancellation from the caller now. */
   private boolean mayChange(MeetingStanding standing, BodyFile bodyFile) {
     Happening off =
         new Happening.MeetingCalledOff(
@@ -188,7 +189,7 @@ record MeetingViews(Request request) {
     return Engine.admit(bodyFile, asked.notBefore(bodyFile.journal())) instanceof Ruling.Admitted;
   }
 
-  /** Entries of this meeting, but those about items that are not shown. */
+  /** Selects this meeting's entries, except those about hidden items. */
   private static boolean shown(Entry entry, MeetingStanding standing) {
     if (!VisibleItems.meeting(entry.what()).equals(Optional.of(standing.meeting()))) {
       return false;
@@ -238,7 +239,7 @@ record MeetingViews(Request request) {
         opens ? challenges(item) : List.of());
   }
 
-  /** Before somebody has declared what is asked of them, nothing of the case is shown. */
+  /** Returns no challenges until the caller has made the required declarations. */
   private List<Challenge> challenges(ItemStanding item) {
     PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
     return Challenge.unanswered(
@@ -250,7 +251,7 @@ record MeetingViews(Request request) {
     return Engine.undeclared(file.caseFile(), file.assessment(), request.person()).isEmpty();
   }
 
-  /** A body decides, or answers what others decided. */
+  /** Returns the options of a decision or endorsement step. */
   private static List<Choice> options(Step step) {
     if (step instanceof Step.Endorsement its) {
       return its.options();

@@ -15,8 +15,8 @@ import org.candour.engine.progress.Assessment;
 import org.candour.time.Civil;
 
 /**
- * What is to be said of a day that is proposed for a meeting while it can still be changed: that
- * nobody works on it, and what no day would be left for.
+ * Warns about a proposed meeting date while it can still be changed: it is a non-working day, or
+ * leaves no time for a step that must follow.
  */
 record ProposedDays(Request request) {
 
@@ -36,7 +36,7 @@ record ProposedDays(Request request) {
     return closed(day).toList();
   }
 
-  /** Of every case on the agenda that opens for whoever asks. */
+  /** Returns the warnings for every case on the agenda that the caller can access. */
   List<String> of(MeetingView view, LocalDate day) {
     List<String> said = new ArrayList<>(closed(day).toList());
     view.standing().items().stream()

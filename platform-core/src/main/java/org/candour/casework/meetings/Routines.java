@@ -40,12 +40,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * What comes round outside any one review: a body's meetings and the duties that stand with it or
- * with none. It is worked out from the body's journal, and from the open cases where a rule is
- * about those.
+ * Calculates recurring meetings and duties outside any review, for a body or for no body. Uses the
+ * body's journal and, where a rule depends on them, the open cases.
  */
 public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
-  /** The step of a due row that asks for a meeting. No duty has such an id. */
+  /** The pseudo-step of a deadline row for a required meeting. No duty has this id. */
   public static final String MEETING = "next meeting";
 
   private LocalDate today() {
@@ -56,7 +55,7 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
     return data.history().on(today());
   }
 
-  /** What comes round in a body; empty when the framework has no such body. */
+  /** Returns the body's view, or empty if the framework has no such body. */
   Optional<BodyView> of(PersonId by, String body) {
     return framework()
         .filter(f -> body.equals(BodyFile.NO_BODY) || f.bodies().containsKey(body))
@@ -111,7 +110,7 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
         .toList();
   }
 
-  /** Whoever owes it, and the business unit, which may report it for them. */
+  /** Permits the duty's owner, and the business unit, which may report on their behalf. */
   private boolean mayDo(Framework framework, PersonId by, StandingDuty duty) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
     return authority.runs(by)
@@ -119,9 +118,9 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
   }
 
   /**
-   * The entries that say that a duty was done, newest first.
+   * Returns the entries that record a duty as done, newest first.
    *
-   * @param counted those that count, or else those that do not
+   * @param counted true for the entries that count, false for those that do not
    */
   private static List<Entry> done(List<Entry> journal, boolean counted) {
     List<Long> takenBack =
@@ -166,7 +165,7 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
                 .isPresent());
   }
 
-  /** Each open case as it stands: whatever is live or came up lately is in one of them. */
+  /** Assesses every open case. These contain all live reviews and recent occasions. */
   private List<Assessment> openCases() {
     List<Assessment> all = new ArrayList<>();
     List<CaseRow> rows = tx.cases().openAfter(p, "", PageOfCases.SIZE);
@@ -183,7 +182,7 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
     return all;
   }
 
-  /** Derives the due rows of a body from its journal as it is now. */
+  /** Rebuilds a body's deadline rows from its current journal. */
   void due(String body, PartnershipData.Journal journal) {
     framework().ifPresent(f -> due(f, body, journal));
   }
@@ -227,7 +226,9 @@ public record Routines(PartnershipId p, Store.Tx tx, PartnershipData data, Insta
             "open"));
   }
 
-  /** Derives the due rows of every body: a day that passes may make something due. */
+  /**
+   * Rebuilds the deadline rows of every body, because the passing of a day can make something due.
+   */
   void all() {
     framework()
         .ifPresent(

@@ -6,10 +6,13 @@ import org.candour.casework.request.Request;
 import org.candour.casework.store.Ids;
 import org.candour.journal.Subject;
 
-/** A meeting within a larger request, which records itself what it showed of it. */
+/**
+ * Loads a meeting view within a larger request. The calling code is responsible for logging the
+ * access.
+ */
 public record ShownMeeting(Request request) {
 
-  /** As whoever asks may see it; empty when there is none. */
+  /** Returns the meeting as the caller may see it, or empty if it does not exist. */
   public Optional<MeetingView> of(String body, String meeting) {
     PartnershipData.Journal journal =
         request.data().journal(Subject.ofBody(body), Ids.ofBody(body));

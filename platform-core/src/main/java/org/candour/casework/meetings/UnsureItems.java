@@ -15,12 +15,13 @@ import org.candour.engine.ruling.KnownEntry;
 import org.candour.journal.Sitting;
 
 /**
- * Why what a meeting came to is not to be taken as decided: its record waits, was withdrawn, or is
- * disputed, or the case was opened by mistake. It stands in the case, and is shown with the item.
+ * Explains why an item's outcome cannot be treated as decided: its record is unconfirmed, withdrawn
+ * or disputed, or the case was opened by mistake. The reasons come from the case and are shown with
+ * the item.
  */
 record UnsureItems(Request request, MeetingStanding meeting) {
 
-  /** By item; nothing of a case that does not open for whoever looks. */
+  /** Returns the warnings by item, omitting cases that the caller cannot access. */
   Map<String, List<String>> all() {
     Map<String, List<String>> unsure = new HashMap<>();
     for (ItemStanding item : meeting.items()) {

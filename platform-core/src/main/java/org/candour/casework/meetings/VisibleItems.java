@@ -35,7 +35,7 @@ record VisibleItems(Request request) {
         && request.now().isBefore(Civil.endOf(standing.startsAt().day()));
   }
 
-  /** The meeting that an entry of a body's journal is about. */
+  /** Returns the meeting that an event in a body's journal refers to. */
   static Optional<String> meeting(Happening what) {
     if (what instanceof Happening.MeetingCalled it) {
       return Optional.of(it.meeting());
@@ -60,7 +60,7 @@ record VisibleItems(Request request) {
         : of(what).map(Of::meeting);
   }
 
-  /** The item that an entry of a body's journal is about, when it is about one. */
+  /** Returns the item that an event in a body's journal refers to, if any. */
   static Optional<String> item(Happening what) {
     return of(what).map(Of::item);
   }

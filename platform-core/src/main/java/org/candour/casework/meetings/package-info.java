@@ -1,4 +1,4 @@
-/** Meetings of bodies and the duties that come round, and how they are shown. */
+/** Meetings of bodies and recurring duties, with their views. */
 @NullMarked
 package org.candour.casework.meetings;
 

@@ -7,13 +7,12 @@ import org.candour.printing.Passage;
 import org.candour.printing.WrittenPaper;
 import org.candour.time.Civil;
 
-/** Minutes as a paper to be printed, with what whoever asks may read of them. */
+/** Renders minutes as a printable paper, limited to what the caller may read. */
 public final class MinutesPaper {
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   private MinutesPaper() {}
 
-  /** All of it. */
   public static WrittenPaper of(MinutesView view) {
     List<Passage> says = new ArrayList<>();
     says.add(new Passage.Words(status(view)));
@@ -40,12 +39,11 @@ public final class MinutesPaper {
     return new WrittenPaper(title(view), MARKING, says);
   }
 
-  /** What they are called. */
   public static String title(MinutesView view) {
     return "Minutes of the " + view.bodyName() + ", " + view.startsAt().words();
   }
 
-  /** Whether they can be relied on. */
+  /** Describes the version and whether it has been confirmed. */
   public static String status(MinutesView view) {
     String version = view.version() > 1 ? "Version " + view.version() + ". " : "";
     return version
@@ -69,7 +67,7 @@ public final class MinutesPaper {
             .orElse("Draft, which nobody has confirmed.");
   }
 
-  /** That something is not in them. */
+  /** Returns the note that some items have been omitted. */
   public static String leftOut(MinutesView view) {
     return (view.leftOut() == 1 ? "1 item is" : view.leftOut() + " items are")
         + " left out here, because the case does not open for you.";

@@ -5,13 +5,14 @@ import org.candour.printing.Passage;
 import org.candour.proof.Octets;
 
 /**
- * A part of minutes.
+ * A section of the minutes.
  *
- * @param says what the record says of it, as it was known when they were sent
- * @param now what the record says of it today, where that is something else; empty where it is not
- * @param text what the business unit wrote besides; empty for nothing
- * @param by who wrote that last, while they are not sent; empty for nobody
- * @param kept whether that is in the entry that sent them, from which it can be erased
+ * @param says the text generated from the journal, as known when the minutes were sent
+ * @param now the text generated from the journal today, if it differs; otherwise empty
+ * @param text the business unit's notes; empty if there are none
+ * @param by the last author of the notes while the minutes are unsent; otherwise empty
+ * @param kept whether the notes are stored in the entry that sent the minutes, from which they can
+ *     be erased
  */
 public record MinutesPart(
     String id,
@@ -21,7 +22,7 @@ public record MinutesPart(
     String text,
     String by,
     boolean kept) {
-  /** How long a mark is. */
+  /** The length of a version tag. */
   static final int MARK = 16;
 
   public MinutesPart {
@@ -29,7 +30,7 @@ public record MinutesPart(
     now = List.copyOf(now);
   }
 
-  /** Changes with what is written in it: whoever writes over it says what they had read. */
+  /** Returns a hash of the notes, which an editor sends back for optimistic locking. */
   public String mark() {
     return Octets.utf8(text).sha256().hex().substring(0, MARK);
   }

@@ -13,13 +13,13 @@ import org.candour.casework.request.Undone;
 import org.candour.casework.store.MeetingRow;
 import org.candour.casework.store.ReadKind;
 
-/** The minutes of meetings. */
+/** Commands and queries on meeting minutes. */
 public record MinutesService(CommandRunner runner, QueryRunner queries) {
 
   /**
-   * Those of a meeting, as whoever asks may read them.
+   * Returns a meeting's minutes as the caller may read them.
    *
-   * @param version which; empty: the newest that is for them
+   * @param version the version; if empty, the newest available to the caller
    */
   public Optional<MinutesView> view(
       Who who, String body, String meeting, Optional<Integer> version) {
@@ -27,7 +27,7 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         who, ReadKind.MEETING, request -> new MinutesViews(request, body, meeting).opened(version));
   }
 
-  /** Those that wait for whoever asks. */
+  /** Returns the minutes that await the caller. */
   public List<MinutesView.Waiting> waiting(Who who) {
     return queries
         .read(
@@ -48,7 +48,7 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         new MinutesViews(request, row.body(), row.meeting()).standing().waiting().isEmpty());
   }
 
-  /** Writes in them, sends them, or answers them. */
+  /** Edits, sends, confirms or returns the minutes. */
   public Outcome<MinutesView> on(
       Who who, String body, String meeting, Command.OnMinutes command, Terms terms) {
     return runner.write(

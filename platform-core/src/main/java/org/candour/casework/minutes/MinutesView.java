@@ -8,16 +8,16 @@ import org.candour.proof.Octets;
 import org.candour.time.When;
 
 /**
- * The minutes of a meeting as somebody may read them.
+ * A meeting's minutes as shown to a user.
  *
- * @param version which version it is, from 1; 0 while there is none for whoever looks
- * @param confirmed how many versions were confirmed
- * @param sent to whom they went and what came of it; empty while they were not sent
- * @param back why they came back, while that is being seen to; empty for nothing
- * @param leftOut how many items are left out, since their cases do not open for whoever looks
- * @param writes whether whoever looks may write in them
- * @param confirms whether they wait for whoever looks
- * @param chairs who may confirm them, where whoever looks may send them
+ * @param version the version number, from 1; 0 if none is available to the viewer
+ * @param confirmed the number of confirmed versions
+ * @param sent the recipient and outcome; empty if the minutes have not been sent
+ * @param back the reason they were returned, while they are being revised; otherwise empty
+ * @param leftOut the number of items omitted because the viewer cannot access their cases
+ * @param writes whether the viewer may edit the minutes
+ * @param confirms whether the minutes await the viewer's confirmation
+ * @param chairs the people who may confirm the minutes, if the viewer may send them
  */
 public record MinutesView(
     Caller caller,
@@ -40,40 +40,43 @@ public record MinutesView(
     chairs = List.copyOf(chairs);
   }
 
-  /** How far they have come. */
+  /** The status of the minutes. */
   public enum State {
-    /** There is nothing to read yet. */
+    /** Nothing is available to read yet. */
     NONE,
-    /** The business unit writes them. */
+    /** Being drafted by the business unit. */
     DRAFT,
-    /** They wait for whoever chaired the meeting. */
+    /** Awaiting confirmation by the meeting's chair. */
     SENT,
     CONFIRMED
   }
 
   /**
-   * Minutes as they were sent.
+   * The sending of minutes for confirmation.
    *
-   * @param place the entry of the body's journal that sent them
-   * @param chair the name of whoever confirms them
-   * @param confirmed when they did
-   * @param hash of that entry, once they did; empty before
+   * @param place the sequence number of the entry in the body's journal that sent them
+   * @param chair the name of the person who confirms them
+   * @param confirmed when they were confirmed
+   * @param hash the hash of that entry once confirmed; empty until then
    */
   public record Sending(
       long place, Instant at, String chair, Optional<Instant> confirmed, String hash) {}
 
-  /** Somebody by name. */
+  /** A person with their display name. */
   public record Person(String id, String name) {}
 
   /**
-   * Minutes that wait for somebody.
+   * Minutes that await a user.
    *
-   * @param back whether they came back to be changed, and do not wait to be confirmed
+   * @param back whether they were returned for changes, rather than awaiting confirmation
    */
   public record Waiting(
       String body, String bodyName, String meeting, When startsAt, boolean back) {}
 
-  /** Changes with whatever is written in them, and with each time they are sent or answered. */
+  /**
+   * Returns a version tag that changes whenever the minutes are edited, sent, confirmed or
+   * returned.
+   */
   public String tag() {
     StringBuilder all = new StringBuilder(state + " " + version);
     sent.ifPresent(its -> all.append(' ').append(its.place()));
@@ -81,12 +84,11 @@ public record MinutesView(
     return Octets.utf8(all.toString()).sha256().hex().substring(0, MinutesPart.MARK);
   }
 
-  /** Whether whoever looks may erase something that was written in them. */
+  /** Returns whether the viewer may erase any of the notes. */
   public boolean erases() {
     return caller.runs() && sent.isPresent() && parts.stream().anyMatch(MinutesPart::kept);
   }
 
-  /** A part by its id. */
   public Optional<MinutesPart> part(String id) {
     return parts.stream().filter(part -> part.id().equals(id)).findFirst();
   }

@@ -22,14 +22,14 @@ import org.candour.engine.ruling.Authority;
 import org.candour.journal.Subject;
 import org.candour.tenancy.PersonId;
 
-/** Puts together what a person may read of the minutes of a meeting. */
+/** Builds the {@link MinutesView} for a user. */
 record MinutesViews(Request request, String body, String meeting) {
 
   /**
-   * Minutes are for those who keep the meetings of the body, and for the scrutineer; until they are
-   * confirmed for the business unit, and for whoever confirms them.
+   * Returns the minutes to those who administer the body's meetings and to the scrutineer.
+   * Unconfirmed minutes are visible only to the business unit and the person who confirms them.
    *
-   * @param version which; empty: the newest that is for them
+   * @param version the version; if empty, the newest available to the caller
    */
   Optional<MinutesView> of(Optional<Integer> version) {
     Authority now =
@@ -74,7 +74,7 @@ record MinutesViews(Request request, String body, String meeting) {
             .orElseGet(() -> draft(today, wanted, minutes)));
   }
 
-  /** As they went to whoever chaired the meeting, with what the record says otherwise today. */
+  /** Returns the minutes as sent to the chair, with any later corrections to the journal. */
   private MinutesView asSent(
       RecordedMinutes today, int version, int confirmed, State state, Sent sent) {
     Map<String, RecordedMinutes.Part> now =
@@ -139,7 +139,7 @@ record MinutesViews(Request request, String body, String meeting) {
         .collect(Collectors.toMap(MinutesTextRow::part, row -> row));
   }
 
-  /** What was written when they were sent last, but for what was erased since. */
+  /** Returns the notes as last sent, without those erased since. */
   static Map<String, String> before(MinutesStanding minutes) {
     Map<String, String> before = new HashMap<>();
     minutes
@@ -226,7 +226,7 @@ record MinutesViews(Request request, String body, String meeting) {
     return new Confirmers(today.bodyFile(), today.meeting()).at(now);
   }
 
-  /** The same, with a word in the record of each case that is shown. */
+  /** Returns the view and logs an access for each case shown. */
   Optional<MinutesView> opened(Optional<Integer> version) {
     Optional<MinutesView> view = of(version);
     view.ifPresent(

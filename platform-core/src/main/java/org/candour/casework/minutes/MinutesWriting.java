@@ -30,7 +30,7 @@ import org.candour.proof.Octets;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** Writes minutes, sends them and answers them, each within one transaction. */
+/** Handles the commands that edit, send, confirm or return minutes, each in one transaction. */
 record MinutesWriting(Change change, String body, String meeting) {
 
   private MinutesViews views() {
@@ -59,7 +59,10 @@ record MinutesWriting(Change change, String body, String meeting) {
     return new Undone(new Outcome.NotFound<>("minutes"));
   }
 
-  /** What a colleague wrote meanwhile is never written over unseen. */
+  /**
+   * Saves a part with optimistic locking, so that a colleague's concurrent edit is never silently
+   * overwritten.
+   */
   private void write(Command.WriteMinutes it) {
     MinutesView view =
         views()
@@ -170,7 +173,7 @@ record MinutesWriting(Change change, String body, String meeting) {
     waitFor(sent.filter(waiting -> !it.confirms()).map(Sent::by), entry);
   }
 
-  /** They are on this person's work list, who is told by mail. */
+  /** Puts the minutes on the person's work list and notifies them by email. */
   private void waitFor(Optional<PersonId> person, Entry entry) {
     change.tx().minutes().with(change.partnership(), body, meeting, person);
     Telling.of(change.request())

@@ -24,7 +24,7 @@ import org.candour.time.Civil;
 import org.candour.wording.AnswerWords;
 import org.candour.wording.EntryWords;
 
-/** What the record says of each item of a meeting whose case opens for whoever reads. */
+/** Generates the minutes of each agenda item whose case the reader can access. */
 record RecordedItems(RecordedMinutes of) {
 
   List<RecordedMinutes.Part> all() {
@@ -47,9 +47,7 @@ record RecordedItems(RecordedMinutes of) {
     return parts;
   }
 
-  /**
-   * Where something has first to be declared, or the step is not to be seen yet, it is not open.
-   */
+  /** Returns empty if the reader must make a declaration first or may not see the step yet. */
   private Optional<CaseView> view(ItemStanding item) {
     Request request = of.request();
     return request
@@ -68,9 +66,10 @@ record RecordedItems(RecordedMinutes of) {
   }
 
   /**
-   * What it came to.
+   * Describes the item's outcome.
    *
-   * @param first whether no item before it is about the same review, whose actions are said once
+   * @param first whether this is the first item about its review, so that the review's actions are
+   *     listed only once
    */
   private List<Passage> says(ItemStanding item, CaseView view, boolean first) {
     List<Passage> says = new ArrayList<>();
@@ -134,7 +133,10 @@ record RecordedItems(RecordedMinutes of) {
     return says;
   }
 
-  /** An action that was agreed on the day of the meeting in the review that it was about. */
+  /**
+   * Returns a table row if the entry is an action agreed in the item's review on the day of the
+   * meeting.
+   */
   private Stream<List<String>> action(KnownEntry known, ItemStanding item, CaseView view) {
     return known.hasEffect()
             && known.what() instanceof ActionAgreed it

@@ -31,10 +31,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * What the record says of a meeting, part by part, as it was known at a moment. Nothing of it is
- * kept twice, so that an erasure in a case reaches its minutes.
+ * Generates the parts of a meeting's minutes from the journals, as known at an instant.
  *
- * @param knownAt the moment; empty for now
+ * <p>The text is not stored separately, so an erasure in a case also applies to its minutes.
+ *
+ * @param knownAt the instant; empty for now
  */
 record RecordedMinutes(
     Request request, BodyFile bodyFile, MeetingStanding meeting, Optional<Instant> knownAt) {
@@ -42,13 +43,15 @@ record RecordedMinutes(
   private static final String ATTENDANCE = "attendance";
   private static final String OTHER = "other-business";
 
-  /** Of what came after the meeting: what was known when its minutes were sent is what they say. */
+  /**
+   * The id of the part about the next meeting. It keeps what was known when the minutes were sent.
+   */
   static final String NEXT = "next-meeting";
 
   /**
-   * A part that is shown.
+   * A visible part of the minutes.
    *
-   * @param caseId the case that it is about; empty for none
+   * @param caseId the case it concerns; empty if none
    */
   record Part(String id, String title, Optional<String> caseId, List<Passage> says) {}
 
@@ -68,9 +71,7 @@ record RecordedMinutes(
         .map(standing -> new RecordedMinutes(request, bodyFile, standing, knownAt));
   }
 
-  /**
-   * Those that whoever asks may read, in order. An item of a case that does not open is not one.
-   */
+  /** Returns the parts the caller may read, in order. Items of inaccessible cases are omitted. */
   List<Part> parts() {
     List<Part> parts = new ArrayList<>();
     parts.add(part(MEETING, "The meeting", held()));
@@ -93,7 +94,7 @@ record RecordedMinutes(
     return people.map(this::name).distinct().collect(Collectors.joining(", "));
   }
 
-  /** Everybody who was there at any time. */
+  /** Returns everyone who was present at any time. */
   List<Attendee> attended() {
     return Stream.concat(meeting.present().stream(), meeting.left().stream()).toList();
   }
@@ -149,7 +150,7 @@ record RecordedMinutes(
             .orElse("");
   }
 
-  /** The first that was set for after this one. */
+  /** Describes the first meeting scheduled after this one. */
   private String next() {
     Map<String, When> set = new LinkedHashMap<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {

@@ -1,6 +1,6 @@
 /**
- * Minutes: drafted from the record, written part by part, sent to whoever chaired the meeting and
- * confirmed. Each reads of them what opens for them in the cases.
+ * Meeting minutes: drafted from the journal, annotated part by part, sent to the chair and
+ * confirmed. Readers see only the parts about cases they can access.
  */
 @NullMarked
 package org.candour.casework.minutes;

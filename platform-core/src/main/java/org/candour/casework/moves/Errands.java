@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * In which partnerships somebody has just begun something that goes on behind the pages, so that it
- * begins at once. What is to be done stands in the store: nothing is lost with this.
+ * Signals the partnerships in which a user has just queued background work, so that it starts
+ * immediately. The work itself is stored in the database, so losing a signal loses nothing.
  */
 public final class Errands {
   private final Set<PartnershipId> wanted = ConcurrentHashMap.newKeySet();
@@ -15,7 +15,7 @@ public final class Errands {
     wanted.add(partnership);
   }
 
-  /** Those since this was last asked. */
+  /** Returns and clears the partnerships signalled since the last call. */
   public Set<PartnershipId> take() {
     Set<PartnershipId> taken = Set.copyOf(wanted);
     wanted.removeAll(taken);

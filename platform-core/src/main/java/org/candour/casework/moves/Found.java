@@ -25,24 +25,24 @@ import org.candour.proof.Octets;
 import org.candour.rule.Reason;
 
 /**
- * What a trial has found so far. It names steps and rules, and no fact of a case.
+ * The findings of a dry run so far. They name steps and rules, but contain no case facts.
  *
- * @param there how many cases go by that version already, or are over
+ * @param there the number of cases that already use the version or are concluded
  * @param same the cases for which nothing changes
- * @param changes each difference once, with the cases that it is in
- * @param staying each reason why a case cannot go by that version now, with its cases
+ * @param changes each distinct difference, with the cases it affects
+ * @param staying each reason a case cannot be migrated now, with the cases it affects
  */
 record Found(int there, List<Hit> same, List<Change> changes, List<Staying> staying) {
   private static final ObjectMapper JSON =
       JsonMapper.builder().addModule(new Jdk8Module()).addModule(new JavaTimeModule()).build();
 
-  /** A case, with the last day that it had and has. */
+  /** An affected case, with its deadline before and after. */
   record Hit(String id, String reference, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
-  /** What is otherwise in some cases. Who owes it is said where that is what changes. */
+  /** A difference and the cases it affects. The owner is included only if that is what changes. */
   record Change(What what, List<Hit> hits) {}
 
-  /** One difference, whichever case it is in. */
+  /** A difference, independent of any case. */
   record What(
       Difference.Kind kind,
       String review,
@@ -64,17 +64,17 @@ record Found(int there, List<Hit> same, List<Change> changes, List<Staying> stay
     }
   }
 
-  /** Why some cases stay on their version, and what to do about it. */
+  /** The reason some cases cannot be migrated, with its remedy. */
   record Staying(String says, String remedy, List<Hit> hits) {}
 
   static Found nothing() {
     return new Found(0, List.of(), List.of(), List.of());
   }
 
-  /** What was foretold of one case. */
+  /** The forecast for one case. */
   record OfCase(String id, String reference, CaseTried foretold) {}
 
-  /** The same with these cases. */
+  /** Returns a copy with the given cases added. */
   Found and(List<OfCase> cases) {
     int already = there;
     List<Hit> unchanged = new ArrayList<>(same);
@@ -123,12 +123,12 @@ record Found(int there, List<Hit> same, List<Change> changes, List<Staying> stay
     return List.of(reason.says(), reason.remedy().orElse(""));
   }
 
-  /** A case counts once, though several agencies may owe the same. */
+  /** Counts a case once, even if the same difference applies to several agencies. */
   private static void add(Map<What, Map<String, Hit>> all, What what, Hit hit) {
     all.computeIfAbsent(what, w -> new LinkedHashMap<>()).putIfAbsent(hit.id(), hit);
   }
 
-  /** The same once some of them go by that version. */
+  /** Returns a copy that counts the given cases as migrated. */
   Found without(Set<String> moved) {
     int gone = (int) movable().keySet().stream().filter(moved::contains).count();
     return new Found(
@@ -148,7 +148,7 @@ record Found(int there, List<Hit> same, List<Change> changes, List<Staying> stay
     return hits.stream().filter(hit -> !moved.contains(hit.id())).toList();
   }
 
-  /** The cases that can go by that version, by id, with the reference of each. */
+  /** Returns the references of the cases that can be migrated, by case id. */
   Map<String, String> movable() {
     Map<String, String> all = new LinkedHashMap<>();
     same.forEach(hit -> all.put(hit.id(), hit.reference()));

@@ -27,16 +27,18 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Lets running cases go by the version in force, once it was tried on them. Each goes by an entry
- * of its own, in one transaction with its row: exactly once, whatever stops the service.
+ * Migrates open cases to the policy version in force, after a dry run.
+ *
+ * <p>Each case gets its own journal entry, committed together with its progress row, so it is
+ * migrated exactly once even if the service stops.
  */
 public record MoveService(CommandRunner runner, QueryRunner queries, Errands errands) {
   private static final int SHOWN = 1_000;
 
   /**
-   * Begins it.
+   * Starts a migration.
    *
-   * @param command the cases by reference; none: all that can
+   * @param command the cases by reference; none means all eligible cases
    */
   public Outcome<MoveView> begin(Who who, Command.MoveCases command, Terms terms) {
     Outcome<MoveView> outcome =
@@ -90,7 +92,7 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
     }
   }
 
-  /** Of the cases that the trial found able to, by id. */
+  /** Returns the requested cases, by id, from those that the dry run found eligible. */
   private static Map<String, String> chosen(Request request, Command.MoveCases command) {
     Found found =
         request
@@ -120,7 +122,7 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
             .filter(its -> command.cases().isEmpty() || command.cases().contains(its.getValue()))
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     if (!able.values().containsAll(command.cases())) {
-      // which of them is not said: there may be none of that name, or one that does not open
+      // do not say which: that would reveal whether an inaccessible case exists
       throw refused(
           Reason.input("cases", "Not all of these are cases that can go by this version.")
               .toMend("Choose from the cases that the trial shows, or try the version again."));
@@ -131,7 +133,10 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
     return able;
   }
 
-  /** What was tried before it was published may have been another text of that number. */
+  /**
+   * Checks the text hash, because a dry run before publication may have used a different text with
+   * the same version number.
+   */
   private static boolean isOf(Request request, int version, TrialRow trial) {
     return request.tx().partnerships().frameworks(request.partnership()).stream()
         .anyMatch(its -> its.version() == version && its.sha256().equals(trial.textHash()));
@@ -141,7 +146,10 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
     return new Undone(new Outcome.Refused<>(List.of(why)));
   }
 
-  /** How the newest move to a version stands, for the business unit and the scrutineer. */
+  /**
+   * Returns the status of the latest migration to a version. Available to the business unit and the
+   * scrutineer.
+   */
   public Optional<MoveView> view(Who who, int version) {
     return queries
         .read(
@@ -172,7 +180,10 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
             .toList());
   }
 
-  /** Leaves those that wait on their version. False when none does. */
+  /**
+   * Stops a migration, leaving the pending cases on their version. Returns false if none are
+   * pending.
+   */
   public boolean stop(Who who, int version) {
     return queries
         .read(
@@ -188,7 +199,9 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
         .orElse(false);
   }
 
-  /** Moves the next cases that wait in a partnership. False when none waits. */
+  /**
+   * Migrates the next batch of pending cases in a partnership. Returns false if none are pending.
+   */
   public boolean next(PartnershipId p, int most) {
     record Waiting(MoveRow move, List<MovedRow> cases) {}
     Optional<Waiting> waiting =
@@ -206,7 +219,7 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
     return waiting.isPresent();
   }
 
-  /** As whoever began it, by what they may do now. */
+  /** Migrates one case as the user who started the migration, with their current permissions. */
   private void move(PartnershipId p, MoveRow move, MovedRow one) {
     Outcome<String> outcome =
         runner.write(
@@ -246,7 +259,7 @@ public record MoveService(CommandRunner runner, QueryRunner queries, Errands err
     return new CommandRunner.Written<>(one.reference(), one.reference());
   }
 
-  /** Why a case was not moved; empty when it was, or somebody else has settled it meanwhile. */
+  /** Returns why a case was not migrated. Empty if it was, or if it was processed concurrently. */
   private static String why(Outcome<String> outcome) {
     if (outcome instanceof Outcome.Refused<String> refused) {
       return refused.reasons().stream()

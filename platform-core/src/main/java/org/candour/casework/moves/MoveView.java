@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How cases go by another version, one after the other.
+ * The progress of a case migration.
  *
- * @param waiting how many are still to
- * @param moved how many do
- * @param stopped how many were to, before somebody stopped it
- * @param refused how many stay on their version
- * @param staying those of them that open for whoever looks, with why
+ * @param waiting the number of cases still pending
+ * @param moved the number of cases migrated
+ * @param stopped the number of cases that were pending when the migration was stopped
+ * @param refused the number of cases that could not be migrated
+ * @param staying the refused cases that the viewer can access, with reasons
  */
 public record MoveView(
     int version,
@@ -25,6 +25,6 @@ public record MoveView(
     staying = List.copyOf(staying);
   }
 
-  /** A case that stays on its version. */
+  /** A case that could not be migrated. */
   public record Stays(String reference, String why) {}
 }

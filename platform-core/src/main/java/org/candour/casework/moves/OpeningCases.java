@@ -10,11 +10,11 @@ import org.candour.casework.store.OpenTo;
 import org.candour.casework.store.PageOfCases;
 import org.candour.engine.Engine;
 
-/** Which of all running cases open for somebody. */
+/** Builds a filter for the cases that the caller can access. */
 final class OpeningCases {
   private OpeningCases() {}
 
-  /** By the id of a case. */
+  /** Returns a predicate on case ids. */
   static Predicate<String> of(Request request) {
     OpenTo to =
         OpenTo.of(

@@ -12,39 +12,45 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * Trials of a policy on the running cases, for the business unit, the scrutineer, and whoever is
- * asked to approve what is tried. One goes on behind the pages and changes nothing.
+ * Dry runs of a policy against open cases, for the business unit, the scrutineer and the approvers
+ * of that policy. A dry run executes in the background and changes nothing.
  */
 public record TrialService(QueryRunner queries, Errands errands) {
   private static final int ALL = Integer.MAX_VALUE;
   private static final String VERSION = "version-";
 
-  /** Letters by which people are told apart. */
+  /** The number of hash characters used to distinguish users. */
   private static final int ENOUGH = 40;
 
-  /** What a published version is tried as. */
+  /** Returns the dry run name for a published version. */
   public static String version(int number) {
     return VERSION + number;
   }
 
-  /** The version that something is tried as; none for a draft. */
+  /** Returns the version number in a dry run name, or empty for a draft. */
   static Optional<Integer> number(String tried) {
     return tried.startsWith(VERSION)
         ? Optional.of(Integer.valueOf(tried.substring(VERSION.length())))
         : Optional.empty();
   }
 
-  /** What a draft is tried as, whichever revision it is. */
+  /** Returns the dry run name for a draft, which is the same for all its revisions. */
   public static String draft(String id) {
     return "draft-" + id;
   }
 
-  /** What a text is tried as that somebody keeps elsewhere: the next one takes its place. */
+  /**
+   * Returns the dry run name for a user's externally maintained text. Their next such run replaces
+   * it.
+   */
   public static String textOf(PersonId person) {
     return "text-" + Octets.utf8(person.value()).sha256().hex().substring(0, ENOUGH);
   }
 
-  /** Begins to try a published version. Empty where there is none, or it is not for them to do. */
+  /**
+   * Starts a dry run of a published version. Empty if the version does not exist or the caller
+   * lacks permission.
+   */
   public Optional<TrialView> begin(Who who, int version) {
     return queries
         .read(who, request -> request.tx().partnerships().frameworks(who.partnership()))
@@ -57,10 +63,10 @@ public record TrialService(QueryRunner queries, Errands errands) {
   }
 
   /**
-   * Begins to try any text that reads as a framework. An earlier trial of the same name is gone.
+   * Starts a dry run of any framework text, replacing an earlier run of the same name.
    *
-   * @param tried a name for what is tried, such as a revision of a draft, of at most 60 letters,
-   *     digits and hyphens
+   * @param tried the name of the run, such as a draft revision; at most 60 letters, digits and
+   *     hyphens
    */
   public Optional<TrialView> begin(Who who, String tried, Octets text) {
     Optional<TrialView> begun =
@@ -98,7 +104,10 @@ public record TrialService(QueryRunner queries, Errands errands) {
     return request.caller().runs() || asked(request, tried);
   }
 
-  /** Whether they are asked to approve what was tried, and see all of it for that. */
+  /**
+   * Returns whether the caller is asked to approve the version under test, which lets them see all
+   * the findings.
+   */
   private static boolean asked(Request request, String tried) {
     return new Approvers(request)
         .toApprove()
@@ -106,7 +115,7 @@ public record TrialService(QueryRunner queries, Errands errands) {
         .isPresent();
   }
 
-  /** How it stands and what it found, as this person may see it. */
+  /** Returns the status and findings of a dry run, as the user may see them. */
   public Optional<TrialView> view(Who who, String tried) {
     return queries.read(who, request -> view(request, tried)).flatMap(found -> found);
   }
@@ -119,7 +128,7 @@ public record TrialService(QueryRunner queries, Errands errands) {
         .map(row -> new TrialViews(request, OpeningCases.of(request), asked).of(row));
   }
 
-  /** Stops it; what it found until then stays. False when none goes on. */
+  /** Stops a dry run, keeping its findings so far. Returns false if it is not running. */
   public boolean stop(Who who, String tried) {
     return queries
         .read(

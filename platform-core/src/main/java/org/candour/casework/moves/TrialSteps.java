@@ -20,10 +20,10 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.time.WorkingCalendar;
 
-/** Goes on with trials, some cases at a time: each piece is one transaction and is kept. */
+/** Executes dry runs in batches of cases. Each batch is committed in its own transaction. */
 public record TrialSteps(Store store, Policies policies, PolicyTexts texts, InstantSource clock) {
 
-  /** Tries it on the next so many cases. False when no trial goes on in the partnership. */
+  /** Runs the next batch of cases. Returns false if the partnership has no running dry run. */
   public boolean next(PartnershipId p, int most) {
     return store.untilDone(
         tx -> {
@@ -33,7 +33,7 @@ public record TrialSteps(Store store, Policies policies, PolicyTexts texts, Inst
         });
   }
 
-  /** A text that does not check is tried on no case. */
+  /** Stops the dry run if the policy text is invalid. */
   private TrialRow furtherOrStopped(PartnershipId p, Store.Tx tx, TrialRow trial, int most) {
     try {
       return further(p, tx, trial, most);
@@ -63,7 +63,7 @@ public record TrialSteps(Store store, Policies policies, PolicyTexts texts, Inst
     return new Found.OfCase(caseFile.subject().id(), one.reference(), attempt.on(caseFile, now));
   }
 
-  /** A text that was published is tried as the version it is, and any other as a draft. */
+  /** Treats a published text as its own version, and any other text as a draft. */
   private TriedVersion attempt(PartnershipId p, Store.Tx tx, PartnershipData data, Octets text) {
     Optional<Integer> published =
         tx.partnerships().frameworks(p).stream()

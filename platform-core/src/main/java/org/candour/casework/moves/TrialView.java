@@ -9,16 +9,16 @@ import org.candour.engine.trial.Difference;
 import org.candour.proof.Octets;
 
 /**
- * What a trial on running cases has found, as somebody may see it. All cases are counted; those
- * that do not open for whoever looks are in a number and in nothing else.
+ * The findings of a dry run against open cases, as shown to a user. Cases that the viewer cannot
+ * access appear only in the counts.
  *
- * @param textHash SHA-256 of the text that was tried
- * @param cases how many cases there are to try it on
- * @param done on how many it was tried
- * @param there how many of them go by that version already, or are over
- * @param same how many of them stand as they did
- * @param others how many change, or stay, and do not open for whoever looks
- * @param changes what is otherwise, what becomes overdue first
+ * @param textHash the SHA-256 of the policy text under test
+ * @param cases the total number of cases
+ * @param done the number of cases processed
+ * @param there the number that already use the version or are concluded
+ * @param same the number that are unaffected
+ * @param others the number of affected or blocked cases that the viewer cannot access
+ * @param changes the differences, those that make something overdue first
  */
 public record TrialView(
     String tried,
@@ -39,11 +39,11 @@ public record TrialView(
   }
 
   /**
-   * One difference and the cases that it is in.
+   * One difference and the cases it affects.
    *
-   * @param owes who owes it from then on, where that is what changes
-   * @param by how far the last day moves, in the unit of its limit; empty where it does not
-   * @param unnamed the other cases by their days, for whoever is asked to approve what was tried
+   * @param owes the new owner, if that is what changes
+   * @param by how far the deadline moves, in the unit of its limit; empty if it does not
+   * @param unnamed the inaccessible cases grouped by dates, shown only to approvers
    */
   public record ChangeView(
       Difference.Kind kind,
@@ -60,12 +60,12 @@ public record TrialView(
       unnamed = List.copyOf(unnamed);
     }
 
-    /** In how many cases it is, as far as whoever looks may know. */
+    /** Returns the number of affected cases that the viewer may know about. */
     public int count() {
       return cases.size() + unnamed.stream().mapToInt(Unnamed::cases).sum();
     }
 
-    /** The difference in words, without the full stop. */
+    /** Describes the difference, without a full stop. */
     public String says() {
       String its = "“" + step + "” ";
       return switch (kind) {
@@ -86,16 +86,16 @@ public record TrialView(
     }
   }
 
-  /** A case, with the last day that it had and has. */
+  /** An affected case, with its deadline before and after. */
   public record TriedCase(String reference, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
-  /** So many cases that do not open for whoever looks, with the last day that they had and have. */
+  /** A number of cases that the viewer cannot access, with their deadline before and after. */
   public record Unnamed(int cases, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
   /**
-   * Why cases cannot go by that version now, and what to do about it.
+   * The reason some cases cannot be migrated now, with its remedy.
    *
-   * @param unnamed how many others there are, for whoever is asked to approve what was tried
+   * @param unnamed the number of inaccessible cases, shown only to approvers
    */
   public record StayView(String says, String remedy, List<String> references, int unnamed) {
     public StayView {
@@ -103,7 +103,7 @@ public record TrialView(
     }
   }
 
-  /** The references of all that can go by that version, of those that are named here. */
+  /** Returns the references of the listed cases that can be migrated. */
   public List<String> named() {
     return changes.stream()
         .flatMap(change -> change.cases().stream())

@@ -14,10 +14,10 @@ import org.candour.casework.request.Request;
 import org.candour.casework.store.moves.Trials.TrialRow;
 
 /**
- * Shows somebody what a trial found: of those cases that open for them.
+ * Builds a user's view of a dry run, limited to the cases they can access.
  *
- * @param asked whether they are asked to approve what was tried: then all of it is told, and of the
- *     other cases the days without their names
+ * @param asked whether the user is an approver, who sees all findings, with the dates of
+ *     inaccessible cases but not their references
  */
 record TrialViews(Request request, Predicate<String> opens, boolean asked) {
   private static final Comparator<Optional<LocalDate>> BY_DAY =
@@ -55,7 +55,7 @@ record TrialViews(Request request, Predicate<String> opens, boolean asked) {
             .toList());
   }
 
-  /** Those that were moved to what was tried, perhaps since. */
+  /** Returns the cases already migrated to the version under test, including since the run. */
   private Set<String> moved(TrialRow row) {
     return TrialService.number(row.tried())
         .map(version -> request.tx().moves().moved(request.partnership(), version))
@@ -82,7 +82,7 @@ record TrialViews(Request request, Predicate<String> opens, boolean asked) {
     return hits.stream().filter(hit -> asked && !opens.test(hit.id()));
   }
 
-  /** Those with the same days together, the first day first. */
+  /** Groups the inaccessible cases by dates, earliest first. */
   private List<TrialView.Unnamed> unnamed(List<Found.Hit> hits) {
     Map<List<Optional<LocalDate>>, Long> byDays =
         closed(hits)

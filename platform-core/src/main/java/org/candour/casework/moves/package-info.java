@@ -1,4 +1,4 @@
-/** A policy tried on the running cases, and the cases that go by another version of it. */
+/** Dry runs of a policy against open cases, and migration of cases to another policy version. */
 @NullMarked
 package org.candour.casework.moves;
 

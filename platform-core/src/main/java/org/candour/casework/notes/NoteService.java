@@ -20,29 +20,32 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Notes and tasks of one's own on cases. They are no part of the record: nobody else reads them,
- * and no export, pack or letter of a case has them.
+ * Manages users' private notes and tasks on cases. They are not part of the audit trail: no other
+ * user can read them, and no export, pack or letter includes them.
  */
 public record NoteService(QueryRunner queries) {
-  /** The longest note, in characters. */
+  /** The maximum length of a note, in characters. */
   public static final int LONGEST = 10_000;
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,40}");
 
-  /** The most that somebody keeps on one case. */
+  /** The maximum number of notes per user and case. */
   private static final int MOST = 200;
 
-  /** So long a wrong end of an appointment can be taken back before notes are gone. */
+  /**
+   * The days that notes are kept after a user leaves, so that an appointment ended in error can be
+   * restored.
+   */
   private static final int KEPT = 7;
 
-  /** Whether this can be the id of a note: 1 to 40 letters, digits and hyphens. */
+  /** Returns whether the id is valid for a note: 1 to 40 letters, digits and hyphens. */
   public static boolean fits(String id) {
     return ID.matcher(id).matches();
   }
 
   /**
-   * Their own on a case that opens for them: what is still to be done, the soonest first, then the
-   * newest notes. Empty where the case does not open, or something is to be declared first.
+   * Returns the user's notes on a case: open tasks by due date, then the newest notes. Empty if
+   * they have no access or must make a declaration first.
    */
   public Optional<List<OwnNote>> on(Who who, String reference) {
     return queries.ofCase(
@@ -59,7 +62,7 @@ public record NoteService(QueryRunner queries) {
     return of(request.tx(), request.partnership(), caseId, request.person());
   }
 
-  /** Somebody's own on a case, for what is told to them alone. */
+  /** Returns a person's notes on a case, for use in messages to that person only. */
   public static List<OwnNote> of(Store.Tx tx, PartnershipId p, String caseId, PersonId person) {
     return tx.ownNotes().of(p, caseId, person).stream()
         .filter(row -> OwnNote.isOne(row.about()))
@@ -72,8 +75,8 @@ public record NoteService(QueryRunner queries) {
   }
 
   /**
-   * Keeps a note in place of the one of this id, if there is one; without a text it is taken away.
-   * Empty also where nobody may write any more, or there is room for no other.
+   * Creates or replaces a note. Blank text deletes it. Returns empty if the case is inaccessible or
+   * read-only, the id is invalid or the note limit is reached.
    */
   public Optional<List<OwnNote>> keep(
       Who who, String reference, String id, String text, Optional<LocalDate> by, boolean done) {
@@ -112,12 +115,12 @@ public record NoteService(QueryRunner queries) {
         });
   }
 
-  /** What they still want to do, in whichever case, the soonest first. */
+  /** Returns the user's open tasks across all cases, earliest due first. */
   public List<OwnTask> tasks(Who who) {
     return queries.read(who, NoteService::tasks).orElse(List.of());
   }
 
-  /** The same within a request. */
+  /** Returns the caller's open tasks within an existing request. */
   public static List<OwnTask> tasks(Request request) {
     OpenTo to =
         OpenTo.of(
@@ -131,7 +134,7 @@ public record NoteService(QueryRunner queries) {
         .toList();
   }
 
-  /** Removes the notes of people who have held nothing in the partnership for a week. */
+  /** Deletes the notes of people who have had no role in the partnership for a week. */
   public int forgetOfThoseWhoLeft(PartnershipId p) {
     LocalDate day = Civil.dayOf(queries.now()).minusDays(KEPT);
     return queries.store().untilDone(tx -> tx.ownNotes().forgetOfThoseWhoLeft(p, day));

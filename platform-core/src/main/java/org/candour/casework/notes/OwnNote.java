@@ -6,19 +6,19 @@ import java.util.Optional;
 import org.candour.casework.store.notes.OwnNoteRow;
 
 /**
- * A note of one's own on a case.
+ * A user's private note on a case.
  *
- * @param id by which it is changed
- * @param by where it is a task: the day by which it is to be done
- * @param done whether that task is done
+ * @param id the id used to update it
+ * @param by the due date, if the note is a task
+ * @param done whether the task is done
  */
 public record OwnNote(String id, String text, Instant at, Optional<LocalDate> by, boolean done) {
-  /** What such a note is on, beside those on papers. */
+  /** The key prefix that distinguishes notes on the case from notes on papers. */
   private static final String ON_THE_CASE = "note/";
 
   private static final int LISTED = 90;
 
-  /** Whether this is what such a note is known by. */
+  /** Returns whether the key identifies a note on a case. */
   public static boolean isOne(String about) {
     return about.startsWith(ON_THE_CASE);
   }
@@ -32,19 +32,19 @@ public record OwnNote(String id, String text, Instant at, Optional<LocalDate> by
         row.done());
   }
 
-  /** What it is known by where mails wait. */
+  /** Returns the key that identifies the note in storage and in the outbox. */
   public String about() {
     return ON_THE_CASE + id;
   }
 
-  /** The beginning of its text, for lists. */
+  /** Returns the start of the text, for lists. */
   public String name() {
     return text.codePointCount(0, text.length()) <= LISTED
         ? text
         : text.substring(0, text.offsetByCodePoints(0, LISTED)) + "…";
   }
 
-  /** Whether it is still to be done. */
+  /** Returns whether this is an unfinished task. */
   public boolean isOpen() {
     return by.isPresent() && !done;
   }

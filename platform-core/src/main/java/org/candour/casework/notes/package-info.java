@@ -1,4 +1,4 @@
-/** What somebody notes on a case for themself, and the tasks they set themself. */
+/** Users' private notes and self-set tasks on a case. */
 @NullMarked
 package org.candour.casework.notes;
 

@@ -7,10 +7,10 @@ import org.candour.casework.request.Request;
 import org.candour.casework.store.opening.Openings;
 import org.candour.proof.Octets;
 
-/** What a policy leaves to its partnership, for those who run it. */
+/** Tracks the choices that a policy leaves to its partnership, for the business unit. */
 public record LeftService(QueryRunner queries) {
 
-  /** Empty for everybody who does not run the partnership. */
+  /** Returns empty unless the caller is in the business unit. */
   public Optional<LeftToThem> of(Who who) {
     return queries.read(who, LeftService::left).flatMap(left -> left);
   }
@@ -25,7 +25,10 @@ public record LeftService(QueryRunner queries) {
         : Optional.empty();
   }
 
-  /** Takes a sentence off the list as it is. False for whoever may not, or in a closed one. */
+  /**
+   * Dismisses a setup task, leaving the policy as it is. Returns false if the caller lacks
+   * permission or the partnership is closed.
+   */
   public boolean leave(Who who, Octets sentence) {
     return queries
         .read(

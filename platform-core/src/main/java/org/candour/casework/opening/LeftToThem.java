@@ -4,17 +4,17 @@ import java.util.Set;
 import org.candour.proof.Octets;
 
 /**
- * What somebody who runs a partnership is asked about its policy.
+ * The state of a partnership's policy setup tasks.
  *
- * @param begun whether the partnership began with a template, which leaves choices to it
- * @param asItIs the sentences that it has looked at and leaves, by their hash
+ * @param begun whether the partnership started from a template, which leaves choices to it
+ * @param asItIs the hashes of the sentences that have been reviewed and left unchanged
  */
 public record LeftToThem(boolean begun, Set<Octets> asItIs) {
   public LeftToThem {
     asItIs = Set.copyOf(asItIs);
   }
 
-  /** By what a sentence is known: another is asked about anew. */
+  /** Returns the hash that identifies a sentence. A reworded sentence has to be reviewed again. */
   public static Octets sentence(String about, String says) {
     return Octets.utf8(about + "\n" + says).sha256();
   }

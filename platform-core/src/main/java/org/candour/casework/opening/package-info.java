@@ -1,4 +1,7 @@
-/** What a new policy left to its partnership. Imports the request and the store. */
+/**
+ * Setup tasks: the choices that a new policy leaves to its partnership. Depends on request handling
+ * and the store.
+ */
 @NullMarked
 package org.candour.casework.opening;
 

@@ -16,11 +16,12 @@ import org.candour.printing.Passage;
 import org.candour.wording.FrameworkNames;
 
 /**
- * A review as it was known when a pack was made, of which somebody reads what they may today.
+ * A review as it was known when a pack was created, limited to what the reader may see today.
  *
- * @param heading under what its parts stand; empty where the whole pack is about it
- * @param takenBack the places of entries that were taken back, also since then
- * @param corrected by the place of an entry, that of its last correction until then
+ * @param heading the heading for its parts; empty if the whole pack is about this review
+ * @param takenBack the sequence numbers of withdrawn entries, including those withdrawn since
+ * @param corrected the sequence number of each entry's last correction up to that time, by the
+ *     entry's sequence number
  */
 record AsMade(
     CaseView view,
@@ -56,12 +57,12 @@ record AsMade(
     return FrameworkNames.agency(view.framework(), id);
   }
 
-  /** The last entry that changed anything of these. */
+  /** Returns the sequence number of the last entry that changed any of the given entries. */
   long last(Set<Long> from) {
     return from.stream().mapToLong(place -> corrected.getOrDefault(place, place)).max().orElse(0);
   }
 
-  /** Those of these that are kept from whoever reads, or were taken back. */
+  /** Lists those of the given entries that are withheld from the reader or were withdrawn. */
   String without(Set<Long> from) {
     return from.stream()
         .filter(place -> view.partly().contains(place) || takenBack.contains(place))
@@ -70,7 +71,7 @@ record AsMade(
         .collect(Collectors.joining(","));
   }
 
-  /** A part that says something. */
+  /** Creates a text part. */
   PackedPart part(String key, String title, String from, String variant, List<Passage> passages) {
     return new PackedPart(
         view.id() + "/" + key,
@@ -83,7 +84,7 @@ record AsMade(
         Optional.empty());
   }
 
-  /** A part that is a file. */
+  /** Creates a file part. */
   PackedPart part(FileView file, String from) {
     return new PackedPart(
         view.id() + "/file/" + file.id(),

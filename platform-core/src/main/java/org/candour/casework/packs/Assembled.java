@@ -32,11 +32,11 @@ import org.candour.proof.Octets;
 import org.candour.time.Civil;
 
 /**
- * All that somebody may read today of a meeting or a review, as it was known at a moment.
+ * Everything a user may read today of a meeting or review, as it was known at an instant.
  *
- * @param subject of the case or the body
- * @param title of a pack about it
- * @param about what its cover says of it
+ * @param subject the subject id of the case or body
+ * @param title the pack's title
+ * @param about the details shown on the cover
  */
 record Assembled(
     Caller caller,
@@ -48,7 +48,7 @@ record Assembled(
     List<PackedPart> parts) {
   private static final String AGENDA = "agenda";
 
-  /** Empty when it does not open for whoever asks. */
+  /** Assembles the content, or returns empty if the caller has no access. */
   static Optional<Assembled> of(Request request, PackOf of, Instant made) {
     return of instanceof PackOf.OfMeeting it
         ? new ShownMeeting(request)
@@ -60,7 +60,7 @@ record Assembled(
             .flatMap(view -> ofReview(request, view, ((PackOf.OfReview) of).review(), made));
   }
 
-  /** Of which subject its packs are rows; empty when there is no such case. */
+  /** Returns the subject id under which the packs are stored, or empty if there is no such case. */
   static Optional<String> subject(Request request, PackOf of) {
     return of instanceof PackOf.OfMeeting it
         ? Optional.of(Ids.ofBody(it.body()))
@@ -108,7 +108,7 @@ record Assembled(
         : List.of();
   }
 
-  /** The earliest first, so that page 1 of a scan stands before page 2. */
+  /** Returns the files in the order attached, so that page 1 of a scan precedes page 2. */
   private static List<FileView> asAttached(Request request, String subject, List<Entry> journal) {
     return Attachments.files(request, subject, journal).stream()
         .sorted(Comparator.comparingLong(FileView::place))
@@ -157,7 +157,7 @@ record Assembled(
         .orElse(List.of());
   }
 
-  /** What stands on it: what the framework puts there, and the cases. */
+  /** Builds the agenda: the framework's items, then the cases. */
   private static Optional<PackedPart> agenda(MeetingView view) {
     List<Passage> passages = new ArrayList<>();
     List<String> own = view.agenda().stream().map(AgendaItem::words).toList();
@@ -210,7 +210,10 @@ record Assembled(
         .collect(Collectors.toMap(PackedPart::key, Function.identity(), (one, same) -> one));
   }
 
-  /** Tells those who may read the same of a pack from all others. */
+  /**
+   * Returns an audience key, shared by exactly those users who may read the same content of the
+   * pack.
+   */
   String readers(Laid laid) {
     Map<String, PackedPart> theirs = byKey();
     return Octets.of(

@@ -13,14 +13,15 @@ import org.candour.printing.Passage;
 import org.candour.rule.Sentence;
 
 /**
- * What several agencies tell, the earliest first, with what somebody should look at: long times of
- * which nobody tells anything, and days of which more than one agency does, since that is where
- * they contradict each other. Whether they do is for people to say.
+ * A table of several agencies' entries in date order.
  *
- * @param heads of the columns
+ * <p>It flags long gaps, and days reported by more than one agency, since that is where accounts
+ * may conflict. Readers decide whether they do.
+ *
+ * @param heads the column headings
  */
 record ByDay(List<String> heads, List<Line> lines) {
-  /** A longer time without an entry is marked, in days. */
+  /** A period without entries longer than this many days is flagged. */
   static final int GAP = 28;
 
   private static final String MARKS = "To look at";
@@ -30,7 +31,7 @@ record ByDay(List<String> heads, List<Line> lines) {
     lines = List.copyOf(lines);
   }
 
-  /** One entry, by its day, if that is known. */
+  /** One entry, with its date if known. */
   record Line(Optional<LocalDate> day, String agency, List<String> cells) {}
 
   Passage table(String name) {

@@ -7,12 +7,12 @@ import org.candour.printing.Passage;
 import org.candour.time.Civil;
 
 /**
- * What stands before the first part of a pack, on its page and in its file: the same for everybody.
+ * The cover of a pack, in both the web page and the PDF. It is the same for all readers.
  *
- * @param number what stands before the number of a page
+ * @param number the label that precedes each page number
  */
 public record Cover(String title, String marking, String number, List<Passage> says) {
-  /** How all papers of cases are marked. */
+  /** The protective marking on all case papers. */
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   public Cover {

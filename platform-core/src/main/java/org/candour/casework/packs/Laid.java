@@ -12,20 +12,20 @@ import org.candour.printing.Booklet.Unfit;
 import org.candour.proof.Octets;
 
 /**
- * What a pack is made of, and on which pages that stands, for good. It names entries and says
- * nothing of what is in them.
+ * The permanent layout of a pack: its parts and their pages. It refers to entries but holds none of
+ * their content.
  *
- * @param pages how many there are
+ * @param pages the total number of pages
  */
 record Laid(int pages, List<Slot> slots) {
   Laid {
     slots = List.copyOf(slots);
   }
 
-  /** A part by its key, and where it stands. */
+  /** A part's key and its position. */
   record Slot(String key, Place place) {}
 
-  /** How many pages come before the first part. */
+  /** Returns the number of pages before the first part. */
   int front() {
     return slots.stream()
             .mapToInt(slot -> slot.place().first())
@@ -43,7 +43,7 @@ record Laid(int pages, List<Slot> slots) {
             .toList());
   }
 
-  /** A line for each part. */
+  /** Serialises the layout, one line per part. */
   Octets written() {
     return Octets.utf8(
         Stream.concat(Stream.of(Integer.toString(pages)), slots.stream().map(Laid::line))

@@ -27,19 +27,19 @@ import org.candour.proof.Octets;
 import org.candour.rule.Reason;
 
 /**
- * Packs of meetings and reviews: to make, to read and to take away, and notes of one's own on what
- * is in them.
+ * Creates, displays and downloads the packs of meetings and reviews, and stores readers' private
+ * notes on them.
  */
 @ApplicationScoped
 public class PackDesk {
-  /** The longest note, in characters. */
+  /** The maximum length of a note, in characters. */
   public static final int LONGEST_NOTE = 10_000;
 
   private final QueryRunner queries;
   private final KeptFiles files;
   private final PackErrands errands;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected PackDesk() {
     this.queries = null;
@@ -55,7 +55,7 @@ public class PackDesk {
     this.errands = errands;
   }
 
-  /** Those there are of a meeting or a review; empty when it does not open. */
+  /** Lists the packs of a meeting or review. Empty if the caller has no access. */
   public Optional<PacksView> list(Who who, PackOf of) {
     return find(who, of, (request, all) -> Optional.of(list(request, of, all)));
   }
@@ -94,7 +94,7 @@ public class PackDesk {
     return request.tx().packs().of(request.partnership(), all.subject(), of.about());
   }
 
-  /** What is in none of these packs yet. */
+  /** Returns the parts that are not yet in any of the given packs. */
   static List<PackedPart> fresh(Assembled all, List<PackRow> packs) {
     Set<String> known = new HashSet<>();
     packs.stream()
@@ -104,8 +104,8 @@ public class PackDesk {
   }
 
   /**
-   * Begins a pack of all there is, or a supplement with what has come since the last one. It is
-   * made behind the pages.
+   * Starts a full pack, or a supplement with what has been added since the last one. It is
+   * generated in the background.
    */
   public Outcome<PacksView> make(Who who, PackOf of) {
     Optional<Outcome<PacksView>> outcome = find(who, of, (request, all) -> made(request, of, all));
@@ -128,7 +128,7 @@ public class PackDesk {
               ? "Create a pack for each review instead, or move a case to another meeting."
               : "Read the returns in the case, or ask the agencies to send shorter ones.");
     }
-    if (unfinished.isPresent()) { // one that failed is made after all
+    if (unfinished.isPresent()) { // retry the unfinished pack
       ask(request, unfinished.get(), "");
     } else if (fresh(all, before).isEmpty()) {
       return refused(
@@ -163,12 +163,15 @@ public class PackDesk {
             PackCopyRow.asked(row.id(), readers, request.person(), request.now()));
   }
 
-  /** One of them, as somebody may read it. That they opened it is recorded in each case. */
+  /** Returns a pack as the user may read it, and logs the access in each of its cases. */
   public Optional<PackView> view(Who who, PackOf of, int number) {
     return found(who, of, number, PackViews::recorded);
   }
 
-  /** Asks for the PDF of what they may read, if there is none yet. The answer is a reading too. */
+  /**
+   * Requests the PDF of what the user may read, unless it already exists. This also counts as an
+   * access.
+   */
   public Optional<PackView> ask(Who who, PackOf of, int number) {
     Optional<PackView> asked =
         found(
@@ -183,21 +186,25 @@ public class PackDesk {
     return asked;
   }
 
-  /** A PDF that somebody may read. */
+  /** A pack's PDF that the user may read. */
   public record OpenedPack(PackView view, Writing content) {}
 
-  /** Writes a file. */
+  /** Writes a file's content. */
   @FunctionalInterface
   public interface Writing {
     /**
-     * Writes all of it.
+     * Writes the whole file.
      *
-     * @throws IOException when it is not as it was kept: what was written before is then no file
+     * @throws IOException if it fails its integrity check; the partial output is then not a valid
+     *     file
      */
     void writeTo(OutputStream out) throws IOException;
   }
 
-  /** The PDF of what they may read; empty until it is made. That they opened it is recorded. */
+  /**
+   * Opens the PDF of what the user may read, and logs the access. Empty until it has been
+   * generated.
+   */
   public Optional<OpenedPack> open(Who who, PackOf of, int number) {
     return found(
             who,
@@ -212,9 +219,9 @@ public class PackDesk {
   }
 
   /**
-   * Keeps what somebody notes on a part for themself; an empty note takes away the one before.
+   * Saves the user's private note on a part. An empty note deletes the existing one.
    *
-   * @return empty when the part is not for them
+   * @return empty if the user may not see the part
    */
   public Optional<PackView> note(Who who, PackOf of, int number, String key, String text) {
     return found(who, of, number, views -> noted(views, key, text)).flatMap(noted -> noted);
@@ -243,7 +250,7 @@ public class PackDesk {
             });
   }
 
-  /** What is wanted of a pack that is there. */
+  /** A query on an existing pack. */
   @FunctionalInterface
   private interface OfPack<T> {
     T in(PackViews views);
@@ -269,7 +276,7 @@ public class PackDesk {
         .map(all -> new PackViews(request, of, all, row, rows.size()));
   }
 
-  /** What is wanted of all that somebody may read. */
+  /** A query on all the content that the user may read. */
   @FunctionalInterface
   private interface OfAll<T> {
     Optional<T> in(Request request, Assembled all);
@@ -283,7 +290,9 @@ public class PackDesk {
             Assembled.of(request, of, request.now()).flatMap(all -> wanted.in(request, all)));
   }
 
-  /** What is shown says itself in which cases that is to be recorded. */
+  /**
+   * Runs a query without logging access, because the query itself logs it for each case it shows.
+   */
   private <T> Optional<T> in(Who who, PackOf of, Function<Request, Optional<T>> wanted) {
     return of instanceof PackOf.OfReview it
         ? queries.ofCase(

@@ -50,7 +50,7 @@ public class PackMaker {
   private final KeptFiles files;
   private final PackErrands errands;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected PackMaker() {
     this.store = null;
@@ -68,7 +68,7 @@ public class PackMaker {
     this.errands = errands;
   }
 
-  /** The typefaces are read when the first pack is made. */
+  /** Lazy holder, so that the fonts are loaded only when the first pack is generated. */
   private static final class Press {
     static final Printer PRINTER = new Printer();
   }
@@ -142,7 +142,7 @@ public class PackMaker {
     }
   }
 
-  /** What whoever asked for it may read today, and what they may not, as empty pages. */
+  /** Generates what the requester may read today, with blank pages in place of the rest. */
   private PackCopyRow made(PartnershipId p, PackRow pack, PackCopyRow asked, String worker)
       throws IOException {
     Optional<Found> found =
@@ -209,7 +209,7 @@ public class PackMaker {
     return parts.stream().map(part -> part(p, part, 0)).toList();
   }
 
-  /** Everything on the pages that it has; a file that is not printed has none. */
+  /** Lays the parts out on their existing pages. A file that is not printed has no pages. */
   private List<Booklet.Part> again(PartnershipId p, Laid laid, Assembled all) {
     Map<String, PackedPart> theirs = all.byKey();
     return laid.slots().stream()

@@ -2,22 +2,24 @@ package org.candour.casework.packs;
 
 import org.candour.casework.store.packs.PackRow;
 
-/** What a pack is for. */
+/** The review or meeting that a pack is for. */
 public sealed interface PackOf {
   /** A review of a case. */
   record OfReview(String reference, String review) implements PackOf {}
 
-  /** A meeting of a body: all that is on its agenda. */
+  /** A meeting of a body, with everything on its agenda. */
   record OfMeeting(String body, String meeting) implements PackOf {}
 
-  /** How a row says which of its subject it is about. */
+  /** Returns the key that identifies the target within its subject in a pack row. */
   default String about() {
     return this instanceof OfMeeting it
         ? it.body() + "/" + it.meeting()
         : ((OfReview) this).review();
   }
 
-  /** The meeting that a row is about, or else a review of the case of this reference. */
+  /**
+   * Returns the target of a row: a meeting, or else a review of the case with the given reference.
+   */
   static PackOf of(PackRow row, String reference) {
     int slash = row.about().lastIndexOf('/');
     return slash < 0

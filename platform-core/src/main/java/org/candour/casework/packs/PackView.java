@@ -13,15 +13,15 @@ import org.candour.printing.Booklet.Place;
 import org.candour.printing.Passage;
 
 /**
- * A pack as somebody may read it.
+ * A pack as shown to a user.
  *
- * @param inCase the case, where it is about a review of one
- * @param atMeeting the meeting, where it is for one
- * @param number 1 for the first; those after it are supplements
- * @param last the number of the last one there is
- * @param pages how many it has; 0 while it is being made
- * @param parts in order; none while it is being made
- * @param file how far the PDF is that they may read; empty when nobody has asked for it
+ * @param inCase the case, if the pack is for a review
+ * @param atMeeting the meeting, if the pack is for one
+ * @param number 1 for the first pack; higher numbers are supplements
+ * @param last the number of the latest pack
+ * @param pages the page count; 0 while the pack is being generated
+ * @param parts the parts in order; empty while the pack is being generated
+ * @param file the progress of the user's PDF; empty if it has not been requested
  */
 public record PackView(
     Caller caller,
@@ -39,24 +39,24 @@ public record PackView(
     parts = List.copyOf(parts);
   }
 
-  /** How far a file is. */
+  /** The progress of PDF generation. */
   public record Making(
       State state, int done, int parts, int percent, Optional<PackFailure> failure) {}
 
-  /** Whether what it is made of is settled, so that it can be read. */
+  /** Returns whether the layout is fixed, so that the pack can be read. */
   public boolean readable() {
     return pages > 0;
   }
 
   /**
-   * One part.
+   * One part of a pack.
    *
-   * @param key by which a note on it is kept
+   * @param key the key under which a note on it is stored
    * @param place its pages
-   * @param shown whether it is for whoever looks; nothing else is said of one that is not
-   * @param partly whether some of it is kept from them
-   * @param caseReference the case it is of; empty for a part of the meeting itself
-   * @param note what they noted on it for themselves
+   * @param shown whether the viewer may see it; if not, nothing else about it is given
+   * @param partly whether some of it is withheld from the viewer
+   * @param caseReference its case; empty for a part of the meeting itself
+   * @param note the viewer's private note on it
    */
   public record Part(
       String key,

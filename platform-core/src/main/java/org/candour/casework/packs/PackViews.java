@@ -16,14 +16,17 @@ import org.candour.casework.store.notes.OwnNoteRow;
 import org.candour.casework.store.packs.PackCopyRow;
 import org.candour.casework.store.packs.PackRow;
 
-/** Puts together what somebody reads of one pack. */
+/** Builds a user's view of one pack. */
 record PackViews(Request request, PackOf of, Assembled all, PackRow row, int last) {
 
   private Optional<Laid> laid() {
     return row.laid().map(Laid::read);
   }
 
-  /** Tells those who may read the same from others; empty while the pack itself is being made. */
+  /**
+   * Returns the key shared by users who may read the same content. Empty while the pack is being
+   * generated.
+   */
   String readers() {
     return laid().map(all::readers).orElse("");
   }
@@ -35,12 +38,12 @@ record PackViews(Request request, PackOf of, Assembled all, PackRow row, int las
         .findFirst();
   }
 
-  /** Where the PDF is kept that they may read; empty until it is made. */
+  /** Returns the file id of the user's PDF, or empty until it has been generated. */
   Optional<String> file() {
     return copy().flatMap(PackCopyRow::file);
   }
 
-  /** The pack, where it is recorded in each case of it that they opened it. */
+  /** Returns the view and logs the access in each case shown. */
   PackView recorded() {
     PackView view = view();
     Set<String> cases = new HashSet<>();
@@ -53,7 +56,7 @@ record PackViews(Request request, PackOf of, Assembled all, PackRow row, int las
     return view;
   }
 
-  /** Who made it. */
+  /** Returns the name of the pack's creator. */
   static String by(Request request, PackRow pack) {
     return request.data().names().getOrDefault(pack.person().value(), "somebody");
   }
@@ -112,7 +115,7 @@ record PackViews(Request request, PackOf of, Assembled all, PackRow row, int las
             : notes.computeIfAbsent(part.caseId(), this::notes).getOrDefault(noteOn(part), ""));
   }
 
-  /** Nothing of it, not even its key, which names a case. */
+  /** Returns a blank part. Even the key is omitted, because it identifies a case. */
   private static Part kept(Laid.Slot slot) {
     return new Part(
         "", slot.place(), false, false, "", "", "", "", List.of(), Optional.empty(), "");
@@ -139,7 +142,7 @@ record PackViews(Request request, PackOf of, Assembled all, PackRow row, int las
     return notes;
   }
 
-  /** On what a note is: it stays with the answer when that is corrected, and in a later pack. */
+  /** Returns the key of a note on the part, which is stable across corrections and later packs. */
   static String noteOn(PackedPart part) {
     String its = part.key().substring(part.caseId().length() + 1);
     return its.startsWith("paper/")

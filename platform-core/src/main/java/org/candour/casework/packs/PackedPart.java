@@ -6,15 +6,14 @@ import org.candour.casework.files.FileView;
 import org.candour.printing.Passage;
 
 /**
- * One part of a pack, as one person may read it.
+ * One part of a pack, as one user may read it.
  *
- * @param key what it is made of: a case, and entries of it by their places
+ * @param key identifies its sources: a case and the sequence numbers of its entries
  * @param caseId the case; empty for a part of the meeting itself
- * @param group under what it stands in the contents
- * @param from whose it is, and of when
- * @param variant in what it differs from what somebody reads who may see everything; empty: in
- *     nothing
- * @param passages what it says; none of a file
+ * @param group its heading in the table of contents
+ * @param from its author and date
+ * @param variant how it differs from the unrestricted version; empty if it does not
+ * @param passages its text; empty for a file
  */
 record PackedPart(
     String key,

@@ -8,11 +8,12 @@ import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
 
 /**
- * The packs of a meeting or a review.
+ * The packs of a meeting or review.
  *
- * @param title what they are for
- * @param fresh how many parts have come since the last one; counted for whoever may make one
- * @param makes whether they may make one
+ * @param title what the packs are for
+ * @param fresh the number of parts added since the last pack; counted only for users who may create
+ *     one
+ * @param makes whether the viewer may create a pack
  */
 public record PacksView(
     Caller caller,
@@ -28,9 +29,9 @@ public record PacksView(
   }
 
   /**
-   * One of them.
+   * One pack in the list.
    *
-   * @param pages how many it has; 0 while it is being made
+   * @param pages the page count; 0 while the pack is being generated
    */
   public record Line(int number, Instant made, String by, int pages, int parts) {}
 }

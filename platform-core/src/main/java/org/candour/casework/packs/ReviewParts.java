@@ -17,15 +17,15 @@ import org.candour.rule.Rule;
 import org.candour.time.Civil;
 
 /**
- * What a pack holds of one review: the referral and what was answered, in the order of the policy;
- * what happened by day; and the files.
+ * Builds the parts of a pack for one review: the referral and answers in policy order, then the
+ * chronology, then the files.
  */
 record ReviewParts(AsMade of) {
 
   /**
-   * All of them.
+   * Returns all the parts.
    *
-   * @param files those of the case that are for whoever reads
+   * @param files the case's files that the reader may see
    */
   List<PackedPart> all(List<FileView> files) {
     List<PackedPart> parts = new ArrayList<>();
@@ -45,7 +45,10 @@ record ReviewParts(AsMade of) {
     return review.equals(of.review().review());
   }
 
-  /** Until both of two steps have been taken blind to each other, neither is in a pack. */
+  /**
+   * Returns whether the step is one of a mutually blind pair. Neither appears in a pack until both
+   * are complete.
+   */
   private boolean isBlind(String step) {
     return of.review().type().blind().entrySet().stream()
         .flatMap(pair -> pair.getValue().stream().map(other -> List.of(pair.getKey(), other)))
@@ -62,7 +65,7 @@ record ReviewParts(AsMade of) {
   private Stream<PackedPart> answered(String step, Rule rule) {
     List<String> agencies = List.copyOf(of.view().framework().agencies().keySet());
     return Engine.drawn(of.view().history(), of.review(), drawnFrom(step, rule), of.made()).stream()
-        .filter( // of what was taken back, nothing but that is said
+        .filter( // a withdrawn entry is shown only as withdrawn
             drawn ->
                 !of.view().partly().contains(drawn.place())
                     || of.takenBack().contains(drawn.place()))
@@ -70,10 +73,12 @@ record ReviewParts(AsMade of) {
             Comparator.comparing(
                 drawn -> drawn.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))
         .map(this::answered)
-        .filter(part -> !part.passages().isEmpty()); // that it was done says the record
+        .filter(
+            part ->
+                !part.passages().isEmpty()); // the audit trail already shows that the step was done
   }
 
-  /** The answers of one step, without those that stand in the order of all. */
+  /** Defines a paper of one step's answers, excluding those shown in the merged chronology. */
   private Paper drawnFrom(String step, Rule rule) {
     return new Paper(
         "pack",
@@ -111,7 +116,7 @@ record ReviewParts(AsMade of) {
         passages);
   }
 
-  /** The version of it that was the newest when the pack was made. */
+  /** Returns the version of the file that was the newest when the pack was created. */
   private Optional<PackedPart> file(FileView newest) {
     return Stream.concat(Stream.of(newest), newest.earlier().stream())
         .filter(file -> !file.attached().isAfter(of.made()))

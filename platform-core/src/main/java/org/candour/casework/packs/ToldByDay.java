@@ -27,14 +27,14 @@ import org.candour.printing.Passage;
 import org.candour.time.When;
 
 /**
- * What happened, in one order, whichever agency tells it: the chronologies that the policy asks
- * for, and the papers of the policy that put entries in order.
+ * Merges all agencies' accounts into date order. Covers the chronologies that the policy asks for
+ * and the policy's papers that merge entries.
  */
 record ToldByDay(AsMade of) {
   private static final String NAME = "What happened, by day";
   private static final String AGENCY = "Agency";
 
-  /** An entry of a chronology that an agency gave. */
+  /** One entry in an agency's chronology. */
   private record Told(String agency, Map<String, Value> entry) {}
 
   Stream<PackedPart> all() {
@@ -43,7 +43,7 @@ record ToldByDay(AsMade of) {
         merging().filter(paper -> !isChronology(paper.paper())).flatMap(p -> merged(p).stream()));
   }
 
-  /** The papers of the policy that put entries in one order, and are for whoever reads. */
+  /** Returns the policy's merging papers that the reader may see. */
   Stream<PaperStanding> merging() {
     return of.view().papers().stream()
         .filter(paper -> paper.review().equals(of.review().review()))

@@ -1,6 +1,6 @@
 /**
- * Packs: everything for a meeting or a review as one page and one PDF, with the same page numbers.
- * What each person reads in it goes by what they may see of the case that day.
+ * Packs: all the papers for a meeting or review, as one web page and one PDF with the same page
+ * numbers. Each reader's copy is limited to what they may see of the case on that day.
  */
 @NullMarked
 package org.candour.casework.packs;

@@ -26,8 +26,8 @@ import org.candour.time.At;
 import org.candour.time.Civil;
 
 /**
- * Writes into the journal what rows hold from before there was one, so that everything that is held
- * is an entry. Nothing is judged: it was so already.
+ * Backfills the journal from appointment rows that predate it, so that every appointment has an
+ * entry. The entries are not validated, because they record existing facts.
  */
 record Adoption(PartnershipJournal work) {
   private static final Verdict AS_FOUND =
@@ -40,7 +40,7 @@ record Adoption(PartnershipJournal work) {
                   "Taken over from before this journal was kept.")),
           Map.of());
 
-  /** False when there is a journal already, or nothing to write into it. */
+  /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */
   boolean take() {
     List<AppointmentRow> rows = work.tx().appointments().all(work.p());
     PartnershipData.Journal journal = work.journal();

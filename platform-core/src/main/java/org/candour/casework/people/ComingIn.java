@@ -36,20 +36,20 @@ import org.candour.time.Civil;
  * address only records a request, which the business unit confirms or declines.
  */
 public record ComingIn(CommandRunner runner) {
-  /** In what capacity somebody comes in. */
+  /** The capacity recorded for a person accepting an invitation. */
   private static final String INVITED = "Invited";
 
-  /** How a link stands. */
+  /** The status of an invitation link. */
   public enum Standing {
-    /** It may be used. */
+    /** Valid and unused. */
     OPEN,
-    /** Somebody has come in by it, or by a newer one. */
+    /** The invitation was accepted, with this link or a newer one. */
     USED,
-    /** Its days are over. */
+    /** Expired. */
     ENDED,
-    /** They were sent another since. */
+    /** Superseded by a newer link. */
     REPLACED,
-    /** They are not invited any more. */
+    /** The invitation was withdrawn. */
     WITHDRAWN,
     /** The signed-in account has used it and is waiting for the business unit. */
     WAITING,
@@ -73,7 +73,7 @@ public record ComingIn(CommandRunner runner) {
       Optional<PersonId> account,
       boolean needsConfirmation) {}
 
-  /** Empty where there is no such link, or the partnership is closed. */
+  /** Looks up a link. Empty if it does not exist or the partnership is closed. */
   public Optional<Found> find(PartnershipId p, Secret secret) {
     return runner.found(
         p, (data, tx, now) -> found(secret, new PartnershipJournal(p, tx, data, now)));

@@ -30,20 +30,25 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 
 /**
- * The first people of a partnership, whom the configuration of this service names: they run its
- * business and appoint everybody else. Their appointments are entries like all others, by the
- * operator of the service. While somebody runs a partnership its configuration appoints nobody, and
- * it never appoints a person again who has held something there.
+ * Appoints a partnership's initial business unit from the service configuration. These people then
+ * appoint everyone else.
+ *
+ * <p>The appointments are ordinary entries, made by the operator. The configuration has no effect
+ * while the partnership has a business unit, and never reappoints a person who has held a role
+ * there.
  */
 @ApplicationScoped
 public class FirstPeople {
-  /** Who is recorded as having named the first people. Nobody signs in by an id with spaces. */
+  /**
+   * The actor recorded for the initial appointments. No user can sign in with an id that contains
+   * spaces.
+   */
   public static final Actor OPERATOR =
       new Actor(new PersonId("operator of the service"), "Operator of the service");
 
   private final CommandRunner runner;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected FirstPeople() {
     this.runner = null;
@@ -54,20 +59,23 @@ public class FirstPeople {
     this.runner = new CommandRunner(store, policies, clock);
   }
 
-  /** A person with what they are to hold. */
+  /** A person and their initial appointment. */
   public record First(String name, Command.Appoint holds) {}
 
   /**
-   * Appoints them, all or none. False when somebody runs the partnership, or each of them has held
-   * something there before.
+   * Appoints the people atomically. Returns false if the partnership has a business unit or all of
+   * them have held a role there before.
    *
-   * @throws IllegalStateException with every reason, when the framework excludes one of them
+   * @throws IllegalStateException with every reason, if the framework excludes one of them
    */
   public boolean appoint(PartnershipId partnership, List<First> people) {
     return appoint(partnership, people, tx -> true);
   }
 
-  /** The same, if this too can be done in the same transaction. Else nobody is appointed. */
+  /**
+   * Appoints the people and runs an additional action in the same transaction. If the action
+   * returns false, no one is appointed.
+   */
   public boolean appoint(
       PartnershipId partnership, List<First> people, Predicate<Store.Tx> together) {
     try {
@@ -87,8 +95,8 @@ public class FirstPeople {
   }
 
   /**
-   * Writes into the journal what rows hold from before there was one. False when there was nothing
-   * to write, or it has been done.
+   * Backfills the journal from appointment rows that predate it. Returns false if there was nothing
+   * to write or it has already been done.
    */
   public boolean adopt(PartnershipId partnership) {
     return runner.found(

@@ -48,13 +48,13 @@ import org.candour.time.Civil;
 import org.candour.time.On;
 
 /**
- * What is written in a partnership's own journal, within one transaction, and the rows of people
- * and appointments that follow from it.
+ * Appends to a partnership's own journal within a transaction, and updates the people and
+ * appointment projections.
  */
 public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
   private static final String REASON = "reason";
 
-  /** What is shown in place of a name that was erased. */
+  /** The text shown in place of an erased name. */
   static final String NAME_ERASED = "Name erased";
 
   public static PartnershipJournal of(Request request) {
@@ -70,7 +70,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return Engine.roster(journal().entries(), Instant.MAX);
   }
 
-  /** Appends what the engine admits; refused: nothing is written. */
+  /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public PartnershipData.Journal append(
       PartnershipData.Journal journal, Proposal proposal, boolean founding, Framework framework) {
     Proposal next = proposal.notBefore(journal.entries());
@@ -86,7 +86,10 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return derived(journal, new PartnershipData.Journal(all, head));
   }
 
-  /** Erases what the engine admits, and derives the rows from what is left. */
+  /**
+   * Erases the values if the engine accepts the proposal, and updates the projections from what
+   * remains.
+   */
   public PartnershipData.Journal erase(
       PartnershipData.Journal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
@@ -94,7 +97,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return derived(journal, journal());
   }
 
-  /** Derives the rows anew after this service itself erased something. */
+  /** Updates the projections after an automatic erasure. */
   public void erasedSince(PartnershipData.Journal before) {
     derived(before, journal());
   }
@@ -106,7 +109,9 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return after;
   }
 
-  /** Lists and authority read rows; they are never written but from here. */
+  /**
+   * Updates the rows that lists and permission checks read. This is the only code that writes them.
+   */
   private void derive(Roster before, Roster after) {
     after
         .names()
@@ -118,7 +123,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
                 tx.appointments().know(p, row);
               }
             });
-    // what waits for somebody who was invited is in no list, and gives no authority
+    // an appointment for a pending invitation is in no list and grants no permissions
     after.held().stream()
         .filter(held -> !held.waits())
         .forEach(held -> derive(before.appointment(held.id()).filter(was -> !was.waits()), held));
@@ -138,12 +143,15 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
         person, shown(name), roster.address(person), reach.telephone(), reach.cover());
   }
 
-  /** Whoever has no name any more is still somebody, with all they held. */
+  /**
+   * Returns the display name, or a placeholder if it was erased. The person and their appointments
+   * remain.
+   */
   static String shown(Value name) {
     return name.open() instanceof Value.Text text ? text.text() : NAME_ERASED;
   }
 
-  /** All that a command says happened, written together. */
+  /** Returns the events for a command, which are appended together. */
   List<Happening> happenings(Command.OnPeople command) {
     if (command instanceof Command.ConfirmAccount confirm) {
       return decision(
@@ -170,7 +178,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
         .orElse(List.of(decision));
   }
 
-  /** They have an id of their own until they come in, by which all this is said of them. */
+  /** Records the invitee under a provisional id, which is used until they accept. */
   private List<Happening> invited(Command.InvitePerson it) {
     PersonId person = InvitedPerson.called(Ids.next(now));
     List<Happening> all = new ArrayList<>();

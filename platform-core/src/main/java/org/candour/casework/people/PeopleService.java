@@ -25,15 +25,15 @@ import org.candour.journal.Happening.ValuesErased;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** What is done about the people of a partnership, and how they are shown. */
+/** Commands and queries on a partnership's people and appointments. */
 public record PeopleService(CommandRunner runner, QueryRunner queries) {
   private static final Reason NOBODY_REAL =
       Reason.integrity("person", "Nobody is invited into a sandbox: its people are invented.")
           .toMend("Invite them to the partnership itself.");
 
   /**
-   * The people of a partnership and what they hold, with the seats of a day; today's where none is
-   * given. Empty when there is no such partnership for this person.
+   * Returns the people and their appointments, with the seats on the given day or today. Empty if
+   * the user has no role in the partnership.
    */
   public Optional<PeopleView> view(Who who, Optional<LocalDate> day) {
     return queries.read(who, request -> new PeopleViews(request).on(day));
@@ -51,7 +51,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         .orElse(0);
   }
 
-  /** A command on the people of a partnership. */
+  /** Executes a command on the partnership's people. */
   public Outcome<PeopleView> on(Who who, Command.OnPeople command, Terms terms) {
     return runner.write(
         who,
@@ -101,7 +101,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         .ifPresent(new AccountRequestNotifier(Telling.of(change.request()))::confirmed);
   }
 
-  /** Whoever was just invited gets a mail, or whoever invited them the link to hand over. */
+  /** Emails the link to a new invitee, or returns it for the inviter to pass on. */
   private static Optional<MadeLink> invited(
       Change change, PeopleView view, Command.OnPeople command) {
     boolean handsOver =

@@ -13,17 +13,17 @@ import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 
 /**
- * The people of a partnership and what they hold, for all dates.
+ * A partnership's people and their appointments, for all dates.
  *
- * @param on the day that seats and vacancies are told of, by the version in force on it
- * @param now the moment by which is told what is held today
- * @param unheld posts that agencies lack where each is to have one
- * @param names by person
- * @param manages whether who looks may add people and appoint
- * @param audits whether who looks may read the journal of the partnership
- * @param tried who came in by a link that somebody else tried after that, and when
- * @param link by which somebody comes in who was just invited, where it is handed over
- * @param tag of the journal, for acts that rest on what was seen
+ * @param on the date for which seats and vacancies are shown, using the version in force on it
+ * @param now the instant that determines which appointments are current
+ * @param unheld the posts that every agency must fill and that some have not
+ * @param names display names by person id
+ * @param manages whether the viewer may add and appoint people
+ * @param audits whether the viewer may read the partnership's journal
+ * @param tried the people whose invitation link was tried again after they accepted it, and when
+ * @param link the link for a person just invited, if it is to be passed on manually
+ * @param tag the journal's version tag, for optimistic locking
  */
 public record PeopleView(
     Framework framework,
@@ -45,7 +45,7 @@ public record PeopleView(
     tried = Map.copyOf(tried);
   }
 
-  /** The same with a link that is shown this once. */
+  /** Returns a copy with an invitation link, which is shown only once. */
   PeopleView handing(MadeLink made) {
     return new PeopleView(
         framework,

@@ -16,10 +16,10 @@ import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Puts together what is seen of a partnership's people. */
+/** Builds the {@link PeopleView} for a user. */
 public record PeopleViews(Request request) {
 
-  /** As the journal stands, with the seats of a day. */
+  /** Builds the view from a journal, with the seats on the given day. */
   PeopleView of(PartnershipData.Journal journal, LocalDate day) {
     Framework framework = request.data().history().on(day).orElse(request.caller().framework());
     Roster roster = Engine.roster(journal.entries(), Instant.MAX);
@@ -40,7 +40,7 @@ public record PeopleViews(Request request) {
         JournalWriter.tag(journal.head()).hex());
   }
 
-  /** With those who were invited, who are named nowhere else. */
+  /** Adds the names of invitees, who appear nowhere else. */
   private Map<String, String> names(Roster roster) {
     Map<String, String> all = new HashMap<>(request.data().names());
     roster
@@ -63,7 +63,7 @@ public record PeopleViews(Request request) {
     return all;
   }
 
-  /** What was recorded last has happened, even where two clocks differ. */
+  /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
   private Instant latest(PartnershipData.Journal journal) {
     return journal.entries().stream()
         .reduce((first, second) -> second)

@@ -1,4 +1,4 @@
-/** The people of a partnership and what they hold, written in its own journal. */
+/** A partnership's people and their appointments, recorded in the partnership's own journal. */
 @NullMarked
 package org.candour.casework.people;
 

@@ -13,10 +13,13 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Whether whoever asks is one of those who approve changes of the policy. */
+/** Determines who may approve policy changes. */
 public record Approvers(Request request) {
 
-  /** By what they hold; nobody approves what they wrote. */
+  /**
+   * Returns whether the caller has an approving role. Does not check authorship, although authors
+   * may not approve their own changes.
+   */
   boolean approves() {
     Set<String> posts = request.caller().framework().approving();
     return posts.isEmpty()
@@ -30,7 +33,7 @@ public record Approvers(Request request) {
             .anyMatch(posts::contains);
   }
 
-  /** Who is left to approve it, where these people wrote in it. */
+  /** Returns the approvers who are not among the given authors. */
   List<PersonId> left(Set<PersonId> writers) {
     Framework current = request.caller().framework();
     Set<String> posts = current.approving().isEmpty() ? current.running() : current.approving();
@@ -43,7 +46,7 @@ public record Approvers(Request request) {
         .toList();
   }
 
-  /** What to do where nobody is left, by the version in force. */
+  /** Returns the advice shown when no eligible approver remains under the version in force. */
   public static String nobody(Framework current) {
     List<String> posts = current.approving().stream().map(current.register()::postName).toList();
     return posts.isEmpty()
@@ -56,7 +59,7 @@ public record Approvers(Request request) {
             + " can approve it from then on.";
   }
 
-  /** What those are called. */
+  /** Returns the names of the eligible approvers. */
   List<String> without(Set<PersonId> writers) {
     return left(writers).stream()
         .map(person -> request.data().names().getOrDefault(person.value(), person.value()))
@@ -64,7 +67,7 @@ public record Approvers(Request request) {
         .toList();
   }
 
-  /** The version that waits for them; those who wrote in it are not asked. */
+  /** Returns the version that awaits the caller's approval. Its authors are not asked. */
   public Optional<Integer> toApprove() {
     Drafts drafts = request.tx().drafts();
     return approves()

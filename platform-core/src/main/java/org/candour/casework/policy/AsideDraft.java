@@ -12,22 +12,22 @@ import org.candour.casework.store.policy.PolicyText;
 import org.candour.casework.store.policy.RevisionRow;
 
 /**
- * A draft that was set aside, for whoever decides whether it is still wanted.
+ * A draft that was set aside, with the details needed to decide whether to keep it.
  *
- * @param by who wrote in it last
- * @param changes what was changed in it, save by save
- * @param left why it may be left over; empty where nothing tells that
+ * @param by the name of its last author
+ * @param changes its changes, revision by revision
+ * @param left why it may be obsolete; empty if nothing suggests that
  */
 public record AsideDraft(
     DraftRow draft, String by, Instant at, List<ChangedSentence> changes, String left) {
-  /** Nobody writes a policy as fast: a program begins a draft and sends the whole text. */
+  /** A draft completed within this time was written by an API client, not by hand. */
   private static final Duration AT_ONCE = Duration.ofSeconds(2);
 
   public AsideDraft {
     changes = List.copyOf(changes);
   }
 
-  /** Those of a partnership, the newest first. */
+  /** Returns a partnership's set-aside drafts, newest first. */
   static List<AsideDraft> all(DraftDesk desk) {
     List<DraftRow> aside =
         desk.all().stream().filter(one -> one.state() == DraftRow.State.ASIDE).toList();

@@ -24,7 +24,7 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** The drafts and published texts of one partnership, as one request finds them. */
+/** Queries on a partnership's drafts and published policy texts within one request. */
 record DraftDesk(Request request, PolicyTexts texts) {
 
   static DraftDesk of(Request request, Policies policies) {
@@ -59,7 +59,7 @@ record DraftDesk(Request request, PolicyTexts texts) {
     return text(draft.id(), draft.revision()).orElseThrow();
   }
 
-  /** The version in force today. */
+  /** Returns the version in force today. */
   int inForce() {
     return request
         .data()
@@ -70,8 +70,8 @@ record DraftDesk(Request request, PolicyTexts texts) {
   }
 
   /**
-   * The version that a draft is brought up to date with: the one in force, and from there one after
-   * the other, since the draft may be meant for a day between two of them.
+   * Returns the version to rebase a draft onto: first the one in force, then each later one in
+   * turn, because the draft may be intended for a date between two of them.
    */
   Optional<Integer> following(DraftRow draft) {
     List<Integer> versions =
@@ -80,32 +80,35 @@ record DraftDesk(Request request, PolicyTexts texts) {
     return versions.stream().skip(next).findFirst();
   }
 
-  /** The version that took effect last or will. */
+  /** Returns the version with the latest effective date, past or future. */
   int last() {
     List<Framework> versions = request.data().history().versions();
     return versions.get(versions.size() - 1).version();
   }
 
-  /** The draft that was sent for approval. */
+  /** Returns the draft that awaits approval. */
   Optional<DraftRow> sent() {
     return all().stream().filter(one -> one.state() == DraftRow.State.SENT).findFirst();
   }
 
-  /** Everybody who ever saved anything in a draft. */
+  /** Returns everyone who saved a revision of the draft. */
   Set<PersonId> writers(DraftRow draft) {
     return store().revisions(p(), draft.id()).stream()
         .map(RevisionRow::by)
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** The version that a draft changes: one that was withdrawn never held. */
+  /**
+   * Returns the version that a draft amends, skipping withdrawn versions because they never took
+   * effect.
+   */
   int base(DraftRow draft) {
     return withdrawn(draft.basedOn())
         ? VersionDesk.of(this).standing(draft.basedOn())
         : draft.basedOn();
   }
 
-  /** What a version was made from, if it was withdrawn; empty for every other. */
+  /** Returns the version that a withdrawn version was based on. Empty for any other version. */
   Optional<Integer> madeFrom(int version) {
     return withdrawn(version)
         ? Optional.of(VersionDesk.of(this).madeFrom(version))
@@ -116,9 +119,7 @@ record DraftDesk(Request request, PolicyTexts texts) {
     return request.data().history().withdrawn().stream().anyMatch(one -> one.version() == version);
   }
 
-  /**
-   * Whether a draft is the very version that it changes, but for what is written when it is sent.
-   */
+  /** Returns whether a draft equals its base version, apart from the fields set on submission. */
   boolean changesNothing(DraftRow draft) {
     PolicyText is = newest(draft);
     return published(base(draft))
@@ -127,17 +128,19 @@ record DraftDesk(Request request, PolicyTexts texts) {
         .isPresent();
   }
 
-  /** Whether whoever asks may approve changes, if they wrote none of them. */
+  /** Returns whether the caller may approve changes that they did not write. */
   boolean approves() {
     return new Approvers(request).approves();
   }
 
-  /** Drafts and proposals are for those who write, approve or scrutinise them. */
+  /**
+   * Returns whether the caller may see drafts and proposals, as an author, approver or scrutineer.
+   */
   boolean sees() {
     return request.caller().seesReadings() || approves();
   }
 
-  /** A published version with its examples. */
+  /** Returns a published version with its examples. */
   Optional<PolicyText> published(int version) {
     return request.tx().partnerships().frameworks(p()).stream()
         .filter(one -> one.version() == version)
@@ -145,7 +148,9 @@ record DraftDesk(Request request, PolicyTexts texts) {
         .map(this::withExamples);
   }
 
-  /** Every template as this partnership would begin with it; first the one that it began with. */
+  /**
+   * Returns every template adapted to this partnership, starting with the one it was created from.
+   */
   List<TemplateView> templates() {
     Framework own = request.caller().framework();
     FirstVersion its = new FirstVersion(p(), own.name(), own.bankHolidays(), own.inForceFrom());
@@ -165,7 +170,10 @@ record DraftDesk(Request request, PolicyTexts texts) {
         new PolicyText(texts.begun(one.id(), its).utf8(), texts.begunExamples(one.id(), its)));
   }
 
-  /** Mine with a number of its own for each new rule, free in the newest text and every version. */
+  /**
+   * Returns {@code mine} with each new rule given a number that is unused in the newest text and in
+   * every version.
+   */
   PolicyText numbered(PolicyText base, PolicyText newest, PolicyText mine) {
     List<String> published =
         request.tx().partnerships().frameworks(p()).stream().map(one -> one.text().utf8()).toList();
@@ -191,7 +199,7 @@ record DraftDesk(Request request, PolicyTexts texts) {
         List.of());
   }
 
-  /** What was sent is known by its text. */
+  /** Returns the entries that sent the draft back for changes, matched by text hash. */
   private List<Entry> returned(DraftRow draft) {
     Set<String> sent =
         store().revisions(p(), draft.id()).stream()

@@ -13,17 +13,19 @@ import org.candour.casework.store.policy.DraftRow;
 import org.candour.casework.store.policy.PolicyText;
 
 /**
- * Drafts of a partnership's policy. The business unit writes them; whoever approves or scrutinises
- * may read them. One is open at a time; others wait until they are taken up again.
+ * Manages drafts of a partnership's policy.
+ *
+ * <p>The business unit writes them, and approvers and scrutineers may read them. Only one is open
+ * at a time; the others are set aside until resumed.
  */
 public record DraftService(CommandRunner runner, QueryRunner queries) {
 
-  /** The draft that is being written; empty when there is none or they may not see it. */
+  /** Returns the open draft, or empty if there is none or the user may not see it. */
   public Optional<DraftView> open(Who who) {
     return read(who, drafts -> drafts.open().map(drafts::view));
   }
 
-  /** A draft by its id, as long as its text is kept. */
+  /** Returns a draft by id, while its text is retained. */
   public Optional<DraftView> draft(Who who, String id) {
     return read(
         who,
@@ -34,30 +36,30 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
                 .map(drafts::view));
   }
 
-  /** Every draft, the newest first. */
+  /** Returns all drafts, newest first. */
   public List<DraftRow> all(Who who) {
     return read(who, drafts -> Optional.of(drafts.all())).orElse(List.of());
   }
 
-  /** Those that were set aside, the newest first. */
+  /** Returns the set-aside drafts, newest first. */
   public List<AsideDraft> aside(Who who) {
     return read(who, drafts -> Optional.of(AsideDraft.all(drafts))).orElse(List.of());
   }
 
-  /** Whether drafts are shown to whoever asks. */
+  /** Returns whether the caller may see drafts. */
   public boolean sees(Who who) {
     return read(who, drafts -> Optional.of(true)).orElse(false);
   }
 
-  /** The text of one revision of a draft. */
+  /** Returns the text of one revision of a draft. */
   public Optional<PolicyText> text(Who who, String id, int revision) {
     return read(who, drafts -> drafts.text(id, revision));
   }
 
   /**
-   * What a file makes of a draft, where nobody says from which text it was made.
+   * Merges an uploaded file into a draft when the file's base text is unknown.
    *
-   * @param made a text with the file in its place; none where it has no such place
+   * @param made substitutes the file into a text; returns empty if the text has no place for it
    */
   public OlderText older(
       Who who, DraftView draft, Function<PolicyText, Optional<PolicyText>> made) {
@@ -66,17 +68,17 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * The same of a text that was written over the one that a form shows; nothing where it was made
-   * from that.
+   * Merges a text that was pasted over the one shown in a form. Empty if it is based on the shown
+   * text.
    *
-   * @param shown the revision that the form shows
+   * @param shown the revision shown in the form
    */
   public Optional<OlderText> older(
       Who who, DraftView draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
     return read(who, drafts -> new FileDesk(drafts).over(draft.draft(), shown, made));
   }
 
-  /** What is wanted of the drafts. */
+  /** A query on the drafts. */
   @FunctionalInterface
   private interface Wanted<T> {
     Optional<T> of(DraftDesk drafts);
@@ -94,8 +96,9 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * A command on a draft. Where somebody else changed the same part meanwhile nothing is saved: the
-   * answer is {@link Outcome.Changed}, with the newest draft and what clashes.
+   * Executes a command on a draft. If another user changed the same section concurrently, nothing
+   * is saved and the result is {@link Outcome.Changed}, with the newest draft and the merge
+   * conflicts.
    */
   public Outcome<DraftView> on(Who who, Command.OnPolicy command, Terms terms) {
     return runner.write(

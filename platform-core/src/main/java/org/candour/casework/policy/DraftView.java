@@ -11,17 +11,17 @@ import org.candour.journal.Entry;
 import org.candour.tenancy.PersonId;
 
 /**
- * A draft as it stands.
+ * The current state of a draft.
  *
- * @param policy its newest text; where there are clashes, the one that would be saved if whoever
- *     came second had their way
- * @param revisions every save, the first one first
- * @param names of those who wrote in it, by person
- * @param base the version that it changes: the one that it was made from, or where that was
- *     withdrawn, what that was made from
- * @param following the version that it is brought up to date with, if one takes effect later
- * @param returned the entries by which it was returned to be changed, the newest first
- * @param clashes parts that somebody else had changed meanwhile, so that nothing was saved
+ * @param policy the newest text; if there are merge conflicts, the text that would result from
+ *     resolving them for the later writer
+ * @param revisions all revisions, oldest first
+ * @param names the authors' names, by person id
+ * @param base the version it amends: the one it was created from or, if that was withdrawn, that
+ *     version's own base
+ * @param following the later version to rebase it onto, if any
+ * @param returned the entries that sent it back for changes, newest first
+ * @param clashes the merge conflicts with concurrent changes that prevented a save
  */
 public record DraftView(
     DraftRow draft,
@@ -39,32 +39,34 @@ public record DraftView(
     clashes = List.copyOf(clashes);
   }
 
-  /** Whether the version that it was made from was withdrawn, so that it still has its changes. */
+  /**
+   * Returns whether the draft is based on a withdrawn version and so still contains its changes.
+   */
   public boolean keepsWithdrawn() {
     return draft.basedOn() != base;
   }
 
-  /** Whether a version that takes effect later than its own has changes that it lacks. */
+  /** Returns whether a later version has changes that the draft lacks. */
   public boolean newer() {
     return following.isPresent();
   }
 
-  /** The newest save. */
+  /** Returns the newest revision. */
   public RevisionRow newest() {
     return revisions.get(revisions.size() - 1);
   }
 
-  /** What somebody who wrote in it is called. */
+  /** Returns the name of a revision's author. */
   public String name(RevisionRow revision) {
     return names.getOrDefault(revision.by().value(), revision.by().value());
   }
 
-  /** Whether somebody wrote in it. */
+  /** Returns whether the person is one of the authors. */
   public boolean isBy(PersonId person) {
     return revisions.stream().anyMatch(one -> one.by().equals(person));
   }
 
-  /** The same with what stood against saving this. */
+  /** Returns a copy with the unsaved text and the merge conflicts that prevented saving it. */
   public DraftView against(PolicyText wanted, List<PolicyTexts.Clash> parts) {
     return new DraftView(draft, wanted, revisions, names, base, following, returned, parts);
   }

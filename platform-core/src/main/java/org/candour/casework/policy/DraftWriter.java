@@ -20,13 +20,15 @@ import org.candour.casework.store.policy.RevisionRow.Kind;
 import org.candour.rule.Reason;
 
 /**
- * Writes drafts. Every save is made on the newest text, part by part, so that two people may write
- * at once; only where both were at one part is the second asked.
+ * Handles draft commands.
+ *
+ * <p>Each save is merged section by section into the newest text, so two users can edit at once.
+ * The later writer is asked only if both changed the same section.
  */
 record DraftWriter(DraftDesk desk) {
   private static final int LONGEST = 1_048_576;
 
-  /** How long the saves of a draft are kept once a version came of it. */
+  /** How long a draft's revisions are retained after it is published. */
   private static final Duration KEPT = Duration.ofDays(90);
 
   DraftView does(Command.OnPolicy command) {
@@ -126,7 +128,10 @@ record DraftWriter(DraftDesk desk) {
     return desk.view(draft);
   }
 
-  /** A draft of a text that is kept elsewhere. It is sent at once, so it is never open. */
+  /**
+   * Creates a draft from an externally maintained text. It is submitted immediately, so it is never
+   * open.
+   */
   DraftRow given(int base, PolicyText text) {
     checkSize(text);
     PolicyText from = desk.published(base).orElseThrow();
@@ -172,14 +177,17 @@ record DraftWriter(DraftDesk desk) {
           Reason.integrity("revision", "There is no such change to undo.")
               .toMend("Choose one of the changes of this draft."));
     }
-    // what comes back has its number in the versions; in the draft another may have it since
+    // a restored rule keeps its published number, unless another rule in the draft has taken it
     PolicyText newest = desk.newest(draft);
     PolicyText back =
         desk.texts().numbered(after.get().text(), newest.text(), before.get(), List.of());
     return saved(draft, Kind.UNDONE, it.revision(), merged(draft, after.get(), newest, back));
   }
 
-  /** Where the same was changed since, that goes back too, if whoever wants it has seen all. */
+  /**
+   * Also reverts later changes to the same sections, provided the user has seen the newest
+   * revision.
+   */
   private DraftView undoneUpTo(Command.UndoUpTo it) {
     try {
       return undone(new Command.UndoRevision(it.draft(), it.revision()));
@@ -193,7 +201,7 @@ record DraftWriter(DraftDesk desk) {
     }
   }
 
-  /** As the last of them was. */
+  /** Deletes the drafts and returns the view of the last one before deletion. */
   private DraftView thrownAway(Command.ThrowAwayDrafts it) {
     List<DraftRow> drafts =
         it.drafts().keySet().stream().sorted().flatMap(id -> desk.find(id).stream()).toList();
@@ -229,7 +237,7 @@ record DraftWriter(DraftDesk desk) {
     return in(State.OPEN, draft);
   }
 
-  /** With the version that whoever asks was shown, or the last that is published. */
+  /** Rebases onto the version that the caller was shown, or else onto the last published one. */
   private DraftView updated(String id, Optional<Boolean> keeps, Optional<Integer> shown) {
     DraftRow draft = written(id);
     Optional<Integer> following = desk.following(draft);
@@ -261,7 +269,7 @@ record DraftWriter(DraftDesk desk) {
         desk.texts().merge(base.examples(), newest.examples(), wins.examples()).text());
   }
 
-  /** The text with both changes; where they clash nothing is written and both are shown. */
+  /** Performs a three-way merge. On a conflict, rolls back and reports both sides. */
   private PolicyText merged(DraftRow draft, PolicyText base, PolicyText newest, PolicyText mine) {
     PolicyTexts.Merged text = desk.texts().merge(base.text(), newest.text(), mine.text());
     PolicyTexts.Merged examples =
@@ -275,7 +283,7 @@ record DraftWriter(DraftDesk desk) {
     return both;
   }
 
-  /** What changes nothing is no revision. */
+  /** Saves a new revision, unless the text is unchanged. */
   private DraftView saved(DraftRow draft, Kind kind, int undoes, PolicyText text) {
     PolicyText newest = desk.newest(draft);
     if (text.equals(newest)) {
@@ -309,7 +317,7 @@ record DraftWriter(DraftDesk desk) {
     return desk.find(id).orElseThrow(() -> new Undone(new Outcome.NotFound<>("draft")));
   }
 
-  /** The draft of this id, if it is being written. */
+  /** Returns the draft with the given id, which must be open. */
   private DraftRow written(String id) {
     DraftRow draft = known(id);
     if (draft.state() != State.OPEN) {

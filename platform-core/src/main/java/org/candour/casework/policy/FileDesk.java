@@ -17,16 +17,19 @@ import org.candour.casework.store.policy.RevisionRow;
 import org.candour.time.Civil;
 
 /**
- * Texts that people keep in files of their own. Nobody may remember from which one they were made,
- * so the texts themselves are asked: otherwise an old file would quietly undo what others did.
+ * Imports policy texts that users maintain in their own files.
+ *
+ * <p>The base text may be unknown, so it is inferred by similarity. Otherwise a stale file would
+ * silently revert other people's changes.
  */
 record FileDesk(DraftDesk desk) {
   private static final Pattern VERSION = Pattern.compile("(?m)^version:\\s*[\"']?([0-9]{1,6})\\b");
 
   /**
-   * What a file makes of a draft. It was made from one of its revisions, or from a version.
+   * Merges a file into a draft. The file's base is one of the draft's revisions or a published
+   * version.
    *
-   * @param made a text with the file in its place; none where it has no such place
+   * @param made substitutes the file into a text; returns empty if the text has no place for it
    */
   OlderText on(DraftRow draft, Function<PolicyText, Optional<PolicyText>> made) {
     PolicyText newest = desk.newest(draft);
@@ -44,10 +47,10 @@ record FileDesk(DraftDesk desk) {
   }
 
   /**
-   * The same of a text that was written over the one that a form shows. Nothing where it was made
-   * from that, or from one since which only they have written themselves.
+   * Merges a text that was pasted over the one shown in a form. Empty if it is based on the shown
+   * text, or on one that only the caller has changed since.
    *
-   * @param shown the revision that the form shows
+   * @param shown the revision shown in the form
    */
   Optional<OlderText> over(
       DraftRow draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
@@ -63,7 +66,7 @@ record FileDesk(DraftDesk desk) {
     List<PolicyText> bases = new ArrayList<>(List.of(seen));
     int others = lastOfOthers(draft, shown);
     if (others == 0) {
-      // they may take back what is their own
+      // users may revert their own changes
       bases.add(desk.text(draft.id(), 1).filter(one -> made.apply(one).isPresent()).orElse(seen));
     }
     int free = bases.size();
@@ -84,7 +87,9 @@ record FileDesk(DraftDesk desk) {
             .map(alone -> older(bases.get(nearest), newest, mine.get(nearest), alone));
   }
 
-  /** The last revision up to this one that somebody else saved; 0 for none. */
+  /**
+   * Returns the last revision up to the given one that another user saved, or 0 if there is none.
+   */
   private int lastOfOthers(DraftRow draft, int shown) {
     return desk.store().revisions(desk.p(), draft.id()).stream()
         .filter(one -> one.revision() <= shown && one.kind() != RevisionRow.Kind.BEGUN)
@@ -94,7 +99,7 @@ record FileDesk(DraftDesk desk) {
         .orElse(0);
   }
 
-  /** The texts of all versions, and of the revisions before one. */
+  /** Returns the texts of all versions and of the revisions before the given one. */
   private Stream<PolicyText> before(DraftRow draft, int revision) {
     return Stream.concat(
         published().stream().map(desk::withExamples),
@@ -103,7 +108,7 @@ record FileDesk(DraftDesk desk) {
             .flatMap(Optional::stream));
   }
 
-  /** Which of the two documents somebody changed. */
+  /** Selects the document that changed: the policy text or its examples. */
   private static Function<PolicyText, String> which(PolicyText was, PolicyText is) {
     return was.text().equals(is.text()) ? PolicyText::examples : PolicyText::text;
   }
@@ -118,7 +123,10 @@ record FileDesk(DraftDesk desk) {
     return desk.request().tx().partnerships().frameworks(desk.p());
   }
 
-  /** The version that holds until a day, and that a proposal for it therefore changes. */
+  /**
+   * Returns the version in force until the given date, which a proposal for that date therefore
+   * amends.
+   */
   int before(LocalDate from) {
     LocalDate today = Civil.dayOf(desk.request().now());
     int version = VersionDesk.of(desk).before(from.isAfter(today) ? from : today.plusDays(1));
@@ -126,9 +134,10 @@ record FileDesk(DraftDesk desk) {
   }
 
   /**
-   * What a proposed text makes of the version before it. It was made from the one that it has the
-   * number of, or else from the one that it is most like; where these are two, it is asked about
-   * what it lacks.
+   * Merges a proposed text into the version that precedes it.
+   *
+   * <p>Its base is the version whose number it carries, or else the most similar one. If those
+   * differ, the user must confirm the changes that the text lacks.
    */
   OlderText on(Command.ProposeText it) {
     List<StoredFramework> all = published();

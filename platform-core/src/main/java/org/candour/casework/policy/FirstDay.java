@@ -8,11 +8,11 @@ import org.candour.framework.History;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** Whether a draft can hold from a day, as far as the other versions go. */
+/** Checks that a draft's effective date is consistent with the other versions. */
 record FirstDay(DraftDesk desk) {
   /**
-   * Otherwise it would quietly undo what the version before that day changed, or bring forward what
-   * another is to change later.
+   * Refuses a date on which the draft would silently revert the preceding version's changes, or
+   * bring forward those of a later version.
    */
   Optional<Reason> against(DraftRow draft, LocalDate from) {
     History history = desk.request().data().history();

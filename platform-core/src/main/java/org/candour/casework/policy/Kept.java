@@ -5,13 +5,13 @@ import java.util.List;
 import org.candour.casework.store.policy.ChangedSentence;
 
 /**
- * What stays of a version that is withdrawn: another was made from it, has its changes, and takes
- * effect all the same.
+ * The changes of a withdrawn version that will still take effect, because another version is based
+ * on it.
  *
- * @param of the version that is withdrawn
- * @param version the one that has its changes
- * @param from the day on which that takes effect
- * @param changes what reads otherwise from then on
+ * @param of the withdrawn version
+ * @param version the version that contains its changes
+ * @param from the effective date of that version
+ * @param changes the sentences that change on that date
  */
 public record Kept(int of, int version, LocalDate from, List<ChangedSentence> changes) {
   public Kept {

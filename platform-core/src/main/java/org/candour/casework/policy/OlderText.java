@@ -9,13 +9,14 @@ import org.candour.casework.store.policy.PolicyText;
 import org.candour.rule.Reason;
 
 /**
- * A text that somebody kept in a file, with what others have changed since it was taken.
+ * The result of merging a text from a user's file with the changes others have made since it was
+ * exported.
  *
- * @param policy what it comes to
- * @param older whether others changed anything since
- * @param asks whether it would undo any of that, so that it takes a yes
- * @param undoes the sentences that would read as before again, as they are and as they would be
- * @param clashes the parts that both changed, where it has what the file says
+ * @param policy the resulting text
+ * @param older whether others have changed anything since
+ * @param asks whether it would revert any of those changes, and so needs confirmation
+ * @param undoes the sentences that would be reverted, in their current and resulting forms
+ * @param clashes the sections changed by both sides, resolved in favour of the file
  */
 public record OlderText(
     PolicyText policy,
@@ -23,7 +24,7 @@ public record OlderText(
     boolean asks,
     List<ChangedSentence> undoes,
     List<Clash> clashes) {
-  /** So many are told: whoever sent that old a text needs no more. */
+  /** The maximum number of reverted sentences reported. */
   private static final int MOST = 20;
 
   public OlderText {
@@ -32,11 +33,11 @@ public record OlderText(
   }
 
   /**
-   * Made on the newest text, part by part.
+   * Merges the file into the newest text, section by section.
    *
-   * @param base what it was made from
-   * @param mine what was made of that
-   * @param alone the file as it is, in place of the newest text
+   * @param base the text on which the file is based
+   * @param mine the base with the file's changes
+   * @param alone the result of simply replacing the newest text with the file
    */
   static OlderText of(
       PolicyTexts texts, PolicyText base, PolicyText newest, PolicyText mine, PolicyText alone) {
@@ -51,18 +52,18 @@ public record OlderText(
     if (clashes.isEmpty() && !same(texts, both, newest)) {
       return new OlderText(both, true, false, List.of(), clashes);
     }
-    // nothing was changed in it: it is out of date, or somebody wants to go back to it
+    // a conflict, or the file adds nothing: it is stale, or the user wants to revert to it
     PolicyText after = clashes.isEmpty() ? alone : both;
     return new OlderText(
         after, true, true, texts.undone(base.text(), newest.text(), after.text()), clashes);
   }
 
-  /** The same, where it would undo this besides. */
+  /** Returns a copy that also needs confirmation for reverting the given changes. */
   OlderText lacking(List<ChangedSentence> changes) {
     return changes.isEmpty() ? this : new OlderText(policy, true, true, changes, clashes);
   }
 
-  /** Why it takes a yes: each thing that it would undo. */
+  /** Returns why confirmation is needed: one reason for each reverted change. */
   List<Reason> reasons() {
     List<String> says =
         undoes.isEmpty()

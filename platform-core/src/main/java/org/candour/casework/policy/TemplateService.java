@@ -6,19 +6,18 @@ import org.candour.casework.command.Who;
 import org.candour.casework.request.QueryRunner;
 
 /**
- * The templates that ship with the service, for everybody who belongs to a partnership: to compare
- * its policy with them, and to begin a draft with one.
+ * Provides the bundled templates to all members of a partnership, for comparing with its policy or
+ * starting a draft.
  */
 public record TemplateService(QueryRunner queries) {
 
-  /** All of them; first the one that the policy began with. */
+  /** Returns all templates, starting with the one the policy was created from. */
   public List<TemplateView> all(Who who) {
     return queries
         .read(who, request -> DraftDesk.of(request, queries.policies()).templates())
         .orElse(List.of());
   }
 
-  /** The one of this id. */
   public Optional<TemplateView> one(Who who, String id) {
     return all(who).stream().filter(its -> its.id().equals(id)).findFirst();
   }

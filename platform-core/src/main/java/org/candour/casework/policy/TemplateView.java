@@ -3,10 +3,10 @@ package org.candour.casework.policy;
 import org.candour.casework.store.policy.PolicyText;
 
 /**
- * A shipped template as the partnership would begin with it: its own name, region and day are
- * filled in, so that nothing but the policy itself is told apart.
+ * A bundled template adapted to a partnership. Its name, region and date are filled in, so that a
+ * comparison shows only real policy differences.
  *
- * @param says for whom it is, in a sentence
- * @param begun whether the partnership's policy began with it
+ * @param says one sentence on whom the template is for
+ * @param begun whether the partnership's policy was created from it
  */
 public record TemplateView(String id, String name, String says, boolean begun, PolicyText policy) {}

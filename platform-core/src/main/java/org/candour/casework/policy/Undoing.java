@@ -5,11 +5,10 @@ import java.util.List;
 import org.candour.casework.store.policy.ChangedSentence;
 
 /**
- * A version that takes effect later and lacks what another changes, so that it would quietly undo
- * that.
+ * A later version that lacks another version's changes and would silently revert them.
  *
- * @param from its day
- * @param changes what reads otherwise again from then on
+ * @param from its effective date
+ * @param changes the sentences that would be reverted on that date
  */
 public record Undoing(int version, LocalDate from, List<ChangedSentence> changes) {
   public Undoing {

@@ -21,7 +21,7 @@ import org.candour.journal.Mark;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** The versions of a partnership's policy, published or waiting, as one request finds them. */
+/** Queries on a partnership's published and pending policy versions within one request. */
 record VersionDesk(
     DraftDesk desk,
     List<StoredFramework> published,
@@ -39,7 +39,10 @@ record VersionDesk(
         desk.request().tx().partnerships().withdrawn(desk.p()));
   }
 
-  /** The newest first. What was never published is for those who see drafts. */
+  /**
+   * Returns all versions, newest first. Unpublished ones are included only for users who may see
+   * drafts.
+   */
   List<VersionView> all() {
     List<VersionView> all = new ArrayList<>();
     published.forEach(one -> all.add(view(one)));
@@ -58,7 +61,7 @@ record VersionDesk(
     return all().stream().filter(its -> its.version() == version).findFirst();
   }
 
-  /** A version that was sent and is not published. */
+  /** Builds the view of a version that was submitted but not published. */
   private VersionView view(ProposedVersion one) {
     Optional<DraftRow> draft = one.waits() ? desk.sent() : Optional.empty();
     PersonId person = desk.request().person();
@@ -70,7 +73,7 @@ record VersionDesk(
         one.waits() ? Stands.WAITS : Stands.RETURNED,
         one.sent().from(),
         draft.map(desk::newest),
-        // what will hold until then, and not what it was made from: that may be withdrawn since
+        // the version in force until then, not its original base, which may have been withdrawn
         before(one.sent().from()),
         madeFrom(one),
         Optional.of(one),
@@ -106,7 +109,10 @@ record VersionDesk(
             .toList());
   }
 
-  /** What was answered about a version of this number; what was returned, for who sees drafts. */
+  /**
+   * Returns the approval, return and withdrawal entries for a version number. Returns are shown
+   * only to users who may see drafts.
+   */
   private List<Entry> answers(int version) {
     return journal.stream()
         .filter(
@@ -129,7 +135,7 @@ record VersionDesk(
     return stored.version() == desk.inForce() ? Stands.IN_FORCE : Stands.REPLACED;
   }
 
-  /** The version that held until a day; 0 for none. */
+  /** Returns the version in force on the day before the given one, or 0 if there is none. */
   int before(LocalDate day) {
     return desk.request().data().history().on(day.minusDays(1)).map(its -> its.version()).orElse(0);
   }
@@ -138,7 +144,10 @@ record VersionDesk(
     return proposed.stream().filter(one -> one.approved() && one.is(version)).findFirst();
   }
 
-  /** What was to hold until its day when it was sent; 0 for none. */
+  /**
+   * Returns the version that, at submission, was due to be in force until its effective date, or 0
+   * if there was none.
+   */
   private int madeFrom(ProposedVersion its) {
     return published.stream()
         .filter(one -> one.version() < its.sent().version())
@@ -155,12 +164,12 @@ record VersionDesk(
         .anyMatch(entry -> entry.what() instanceof PolicyWithdrawn it && it.version() == version);
   }
 
-  /** The same of one that is published. */
+  /** Returns the version on which a published version was based. */
   int madeFrom(int version) {
     return approved(version).map(this::madeFrom).orElseGet(desk::inForce);
   }
 
-  /** The version, or where it was withdrawn the one that it was made from, and so on. */
+  /** Returns the version itself or, if it was withdrawn, its nearest ancestor that was not. */
   int standing(int version) {
     int standing = version;
     while (withdrawn.contains(standing)) {

@@ -22,32 +22,32 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * The versions of a partnership's policy: how a draft is sent, approved by a second person,
- * published for a day, and withdrawn before it.
+ * Manages policy versions: submitting a draft, approval by a second person, publication for a date,
+ * and withdrawal before that date.
  */
 public record VersionService(CommandRunner runner, QueryRunner queries) {
   private static final Reason OVERTAKEN =
       Reason.integrity("text", "Another version was published while your text was checked.")
           .toMend("Send it again: it is then checked with what that version changed.");
 
-  /** Every version, the newest first. */
+  /** Returns all versions, newest first. */
   public List<VersionView> all(Who who) {
     return queries
         .read(who, request -> VersionDesk.of(DraftDesk.of(request, queries.policies())).all())
         .orElse(List.of());
   }
 
-  /** One version; empty when there is none that they may see. */
+  /** Returns a version, or empty if it does not exist or the user may not see it. */
   public Optional<VersionView> one(Who who, int version) {
     return all(who).stream().filter(its -> its.version() == version).findFirst();
   }
 
-  /** What a draft says otherwise than the version that it changes. */
+  /** Returns the differences between a draft and its base version. */
   public List<ChangedSentence> changes(Who who, DraftView draft) {
     return changes(who, draft.base(), draft.policy().text());
   }
 
-  /** What a text says otherwise than a version; nothing where there is no such version. */
+  /** Returns the differences between a text and a version. Empty if the version does not exist. */
   public List<ChangedSentence> changes(Who who, int from, String text) {
     return one(who, from)
         .flatMap(VersionView::policy)
@@ -55,29 +55,40 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** The scheduled versions that would undo what this one changes; none once it has its day. */
+  /**
+   * Returns the scheduled versions that would revert this version's changes. Empty once it has
+   * taken effect.
+   */
   public List<Undoing> undoing(Who who, VersionView view) {
     return view.isAhead() && view.policy().isPresent()
         ? ahead(who).undoing(view.basedOn(), view.policy().get(), view.from())
         : List.of();
   }
 
-  /** Those that would undo what a draft changes, if it held from tomorrow. */
+  /**
+   * Returns the scheduled versions that would revert a draft's changes if it took effect tomorrow.
+   */
   public List<Undoing> undoing(Who who, DraftView draft) {
     return ahead(who).undoing(draft.base(), draft.policy(), Civil.dayOf(queries.now()));
   }
 
-  /** What stays of a version that is withdrawn, or may be: others have its changes too. */
+  /**
+   * Returns the changes that would survive a version's withdrawal because other versions contain
+   * them.
+   */
   public List<Kept> keep(Who who, VersionView withdrawn) {
     return ahead(who).keep(withdrawn);
   }
 
-  /** What a version ahead has of the one that it was made from, where that was withdrawn. */
+  /** Returns the changes that an upcoming version inherits from a withdrawn base. */
   public Optional<Kept> keptIn(Who who, VersionView view) {
     return ahead(who).keptIn(view);
   }
 
-  /** The same of each that they wrote, sent or approved, for whom it is news. */
+  /**
+   * Returns the inherited changes in each upcoming version that the user wrote, submitted or
+   * approved.
+   */
   public List<Kept> toLookAt(Who who) {
     if (!queries.read(who, VersionService::mayKeep).orElse(false)) {
       return List.of();
@@ -89,7 +100,10 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         .toList();
   }
 
-  /** Most partnerships never withdrew a version: their texts are not read for it. */
+  /**
+   * A cheap check that avoids loading the texts, since most partnerships have never withdrawn a
+   * version.
+   */
   private static boolean mayKeep(Request request) {
     History history = request.data().history();
     return !history.withdrawn().isEmpty()
@@ -101,19 +115,19 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
     return new VersionsAhead(all(who), queries.policies().texts());
   }
 
-  /** What differs in the examples between two policies. */
+  /** Returns the differences between the examples of two policies. */
   public List<String> examplesChanged(PolicyText was, PolicyText is) {
     return queries.policies().texts().examplesChanged(was.examples(), is.examples());
   }
 
-  /** What one text says otherwise than another. */
+  /** Returns the differences between two policy texts. */
   public List<ChangedSentence> between(PolicyText was, PolicyText is) {
     return queries.policies().texts().changed(was.text(), is.text());
   }
 
   /**
-   * The first day on which the partnership worked by any version. Examples are played as if a draft
-   * had held since: they tell of days that lie before its own.
+   * Returns the effective date of the partnership's first version. Examples are run as if a draft
+   * had been in force since then, because they use dates before its own effective date.
    */
   public LocalDate since(Who who) {
     return queries
@@ -122,15 +136,16 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * What those are called who could approve a version; nobody where everybody who may wrote in it.
+   * Returns the names of the people who could approve a version. Empty if every approver is an
+   * author.
    *
-   * @param writers who wrote in it or sends it
+   * @param writers the authors and the submitter
    */
   public List<String> approvers(Who who, Set<PersonId> writers) {
     return queries.read(who, request -> new Approvers(request).without(writers)).orElse(List.of());
   }
 
-  /** What to do about a version that waits and that nobody is left to approve. */
+  /** Returns advice for a pending version that has no eligible approver. */
   public Optional<String> nobodyApproves(Who who, VersionView view) {
     return queries
         .read(
@@ -142,7 +157,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         .flatMap(says -> says);
   }
 
-  /** Whether a draft says what the version says that it changes. */
+  /** Returns whether a draft is identical to its base version. */
   public boolean changesNothing(Who who, DraftView draft) {
     return queries
         .read(
@@ -150,7 +165,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         .orElse(false);
   }
 
-  /** Why a policy cannot be published as it is: defects, and examples that do not hold. */
+  /** Returns why a policy cannot be published: validation errors and failing examples. */
   public List<Reason> against(Who who, PolicyText policy) {
     String before =
         all(who).stream()
@@ -163,8 +178,8 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * What a text that is kept elsewhere would change, with what versions have changed since it was
-   * taken; empty for whoever does not run the partnership.
+   * Merges an externally maintained text with the versions published since it was exported. Empty
+   * unless the caller is in the business unit.
    */
   public Optional<OlderText> older(Who who, Command.ProposeText it) {
     return queries
@@ -177,9 +192,9 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         .flatMap(text -> text);
   }
 
-  /** A command on a version. The answer is how that version stands then. */
+  /** Executes a command on a version and returns the version's new state. */
   public Outcome<VersionView> on(Who who, Command.OnVersion command, Terms terms) {
-    // examples take seconds, and a transaction is short: the text of a revision stays as it is
+    // examples take seconds, so run them before the transaction; a revision's text is immutable
     List<Reason> against = new ArrayList<>();
     if (command instanceof Command.SendDraft it && stands(who, it)) {
       new DraftService(runner, queries)
@@ -214,7 +229,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
     return shown(who, outcome);
   }
 
-  /** Whether its day stands, which costs nothing to ask, beside examples. */
+  /** Checks the effective date first, which is much cheaper than running the examples. */
   private boolean stands(Who who, Command.SendDraft it) {
     return it.from().isAfter(Civil.dayOf(queries.now()))
         && queries
@@ -229,7 +244,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
             .isPresent();
   }
 
-  /** Read again: what is published counts from the next transaction on. */
+  /** Reloads the version, because a publication is visible only from the next transaction. */
   private Outcome<VersionView> shown(Who who, Outcome<Integer> outcome) {
     if (outcome instanceof Outcome.Done<Integer> done) {
       return one(who, done.now())

@@ -14,20 +14,21 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * A version of the policy, from the day on which it was sent for approval.
+ * A policy version, from its submission for approval onwards.
  *
- * @param from the day from which it holds, or was to hold
- * @param policy its text and examples; empty where it was returned
- * @param basedOn the version it changes, which holds until its day; 0 for the first
- * @param madeFrom what was to hold until its day when it was sent, which may be withdrawn since; 0
- *     for none
- * @param proposed how it was sent and answered; empty where it came with the service
- * @param answers the entries by which it was returned, approved or withdrawn, in order. A number
- *     that was returned is used again, so that the first may be of another text
- * @param names by person
- * @param approves whether whoever looks may approve it
- * @param withdraws whether whoever looks may withdraw it
- * @param noted what was noted when it was approved; until then, what would be if whoever looks did
+ * @param from its actual or intended effective date
+ * @param policy its text and examples; empty if it was returned
+ * @param basedOn the version it amends, which is in force until its effective date; 0 for the first
+ * @param madeFrom the version that was due to precede it at submission, which may since have been
+ *     withdrawn; 0 if none
+ * @param proposed its submission and outcome; empty if it was bundled with the service
+ * @param answers the entries that returned, approved or withdrew it, in order; a returned number is
+ *     reused, so earlier entries may refer to a different text
+ * @param names display names by person id
+ * @param approves whether the viewer may approve it
+ * @param withdraws whether the viewer may withdraw it
+ * @param noted the notes recorded on approval or, until then, those that the viewer's approval
+ *     would record
  */
 public record VersionView(
     int version,
@@ -43,7 +44,7 @@ public record VersionView(
     boolean withdraws,
     List<String> noted) {
 
-  /** What has become of it. */
+  /** The status of a version. */
   public enum Stands {
     WAITS("Waits for approval"),
     RETURNED("Returned to be changed"),
@@ -58,12 +59,11 @@ public record VersionView(
       this.words = words;
     }
 
-    /** Whether it holds, held or will hold. */
+    /** Returns whether the version is, was or will be in force. */
     public boolean isPublished() {
       return this == SCHEDULED || this == IN_FORCE || this == REPLACED;
     }
 
-    /** For people. */
     public String words() {
       return words;
     }
@@ -75,17 +75,20 @@ public record VersionView(
     noted = List.copyOf(noted);
   }
 
-  /** Whether it is still to take effect, or to be approved. */
+  /** Returns whether the version awaits approval or its effective date. */
   public boolean isAhead() {
     return stands == Stands.WAITS || stands == Stands.SCHEDULED;
   }
 
-  /** SHA-256 of its text in hex, by which it is approved; empty without a text. */
+  /**
+   * Returns the SHA-256 of the text in hex, which an approval must quote. Empty if there is no
+   * text.
+   */
   public String sha256() {
     return policy.map(its -> Octets.utf8(its.text()).sha256().hex()).orElse("");
   }
 
-  /** Who wrote in it or sent it, and so does not approve it. */
+  /** Returns the authors and the submitter, who may not approve the version. */
   public Set<PersonId> writers() {
     return proposed
         .map(
@@ -96,7 +99,7 @@ public record VersionView(
         .orElse(Set.of());
   }
 
-  /** Who wrote, sent or approved it. */
+  /** Returns everyone who wrote, submitted or approved the version. */
   public Set<PersonId> people() {
     return Stream.concat(
             writers().stream(),
@@ -106,7 +109,7 @@ public record VersionView(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** What somebody is called. */
+  /** Returns a person's display name. */
   public String name(PersonId person) {
     return names.getOrDefault(person.value(), person.value());
   }

@@ -35,12 +35,12 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /**
- * Sends a draft for approval, and publishes exactly the text that was approved. Each of these is an
- * entry of the partnership's journal, which the engine judges.
+ * Submits drafts for approval and publishes exactly the text that was approved. Each step is an
+ * entry in the partnership's journal, validated by the engine.
  */
 record VersionWriter(DraftDesk desk, Change change) {
 
-  /** The version it was about. */
+  /** Executes the command and returns the number of the affected version. */
   int does(Command.OnVersion command) {
     if (command instanceof Command.SendDraft it) {
       return sent(it);
@@ -67,7 +67,10 @@ record VersionWriter(DraftDesk desk, Change change) {
     return withdrawn((Command.WithdrawVersion) command);
   }
 
-  /** Whoever has to do with a version that was made from it is told: that has its changes too. */
+  /**
+   * Withdraws a version and notifies the people involved in any version based on it, which still
+   * contains its changes.
+   */
   private int withdrawn(Command.WithdrawVersion it) {
     write(new Happening.PolicyWithdrawn(it.version(), hash(it.version()), reason(it.reason())));
     desk.request().tx().partnerships().withdraw(desk.p(), it.version(), change.now());
@@ -78,7 +81,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     return it.version();
   }
 
-  /** Once for each reading: what was confirmed before stays so. */
+  /** Records the confirmation once per interpretation. An earlier confirmation remains valid. */
   private int confirmed(Command.ConfirmReading it) {
     Framework current = change.caller().framework();
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(it.rule()));
@@ -111,7 +114,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     own.append(own.journal(), change.proposal(List.of(what)), false, change.caller().framework());
   }
 
-  /** Nobody is told of what they did. */
+  /** Notifies the given people, except the user who acted. */
   private void tell(Collection<PersonId> people, News news, int version, String occurrence) {
     new PolicyToTell(Telling.of(change.request()))
         .tell(
@@ -139,7 +142,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     return sent(draft, it.from(), it.summary());
   }
 
-  /** Whatever refuses it, nothing of it is left. */
+  /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
   private int proposed(Command.ProposeText it) {
     if (!desk.request().caller().runs()) {
       throw refused(
@@ -150,7 +153,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     FileDesk files = new FileDesk(desk);
     OlderText older = files.on(it);
     if (older.asks() && !it.undoes()) {
-      // on the day of another version, what that one changed would be told as undone
+      // report a date clash first, or the other version's changes would be reported as reverted
       List<Reason> taken = TakenDay.of(desk.request().data().history(), it.from());
       throw new Undone(new Outcome.Refused<>(taken.isEmpty() ? older.reasons() : taken));
     }
@@ -164,7 +167,8 @@ record VersionWriter(DraftDesk desk, Change change) {
   }
 
   /**
-   * A file often still says what an earlier version changed. Whoever approves must not read that.
+   * Replaces a summary left over from an earlier version with a generated one, so that the approver
+   * is not misled.
    */
   private String ownSummary(DraftRow draft, String given) {
     boolean old =
@@ -194,7 +198,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     int version = desk.request().data().history().newest() + 1;
     PolicyText written = desk.newest(draft);
     sound(written.text());
-    // a version that was published while this was written may have taken the number of a new rule
+    // a version published during drafting may have taken a new rule's number
     PolicyText newest =
         desk.published(desk.base(draft))
             .map(base -> desk.numbered(base, written, written))
@@ -221,7 +225,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     return version;
   }
 
-  /** What cannot be read can say neither its number nor its day. */
+  /** Rejects an invalid text, because its version number and date cannot be set. */
   private void sound(String text) {
     List<Reason> defects = desk.texts().defects(desk.p(), text);
     if (!defects.isEmpty()) {
@@ -242,7 +246,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     if (!text.sha256().hex().equals(it.text())) {
       throw new IllegalStateException("the text that was sent is not the one in store");
     }
-    desk.texts().framework(text); // it still reads, also after the service was renewed
+    desk.texts().framework(text); // check that it still parses, in case the service was upgraded
     desk.request()
         .tx()
         .partnerships()
@@ -253,7 +257,7 @@ record VersionWriter(DraftDesk desk, Change change) {
     return it.version();
   }
 
-  /** What was returned is written on, unless another draft has been begun meanwhile. */
+  /** Reopens a returned draft, or sets it aside if another draft has been opened since. */
   private void goesOn(DraftRow draft) {
     desk.store().change(desk.p(), draft.in(desk.open().isPresent() ? State.ASIDE : State.OPEN));
   }

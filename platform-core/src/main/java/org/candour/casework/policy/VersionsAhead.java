@@ -8,7 +8,7 @@ import org.candour.casework.policy.VersionView.Stands;
 import org.candour.casework.request.PolicyTexts;
 import org.candour.casework.store.policy.PolicyText;
 
-/** What versions that are still to take effect do to each other's changes. */
+/** Analyses how upcoming versions affect each other's changes. */
 record VersionsAhead(List<VersionView> all, PolicyTexts texts) {
 
   private Optional<VersionView> version(int number) {
@@ -20,11 +20,10 @@ record VersionsAhead(List<VersionView> all, PolicyTexts texts) {
   }
 
   /**
-   * The scheduled versions that lack what a text changes and take effect later, so that they would
-   * undo it.
+   * Returns the later scheduled versions that lack a text's changes and so would revert them.
    *
-   * @param basedOn what its changes are told against
-   * @param from its day
+   * @param basedOn the version against which the changes are measured
+   * @param from the text's effective date
    */
   List<Undoing> undoing(int basedOn, PolicyText text, LocalDate from) {
     Optional<String> base = text(basedOn);
@@ -43,7 +42,10 @@ record VersionsAhead(List<VersionView> all, PolicyTexts texts) {
         .toList();
   }
 
-  /** What stays of a version once it is withdrawn: others that were made from it have it too. */
+  /**
+   * Returns the changes that survive a version's withdrawal because versions based on it contain
+   * them.
+   */
   List<Kept> keep(VersionView withdrawn) {
     return all.stream()
         .filter(one -> one.isAhead() && one.madeFrom() == withdrawn.version())
@@ -51,7 +53,7 @@ record VersionsAhead(List<VersionView> all, PolicyTexts texts) {
         .toList();
   }
 
-  /** What a version ahead has of the one that it was made from, where that was withdrawn. */
+  /** Returns the changes that an upcoming version inherits from a withdrawn base. */
   Optional<Kept> keptIn(VersionView ahead) {
     return Optional.of(ahead)
         .filter(VersionView::isAhead)

@@ -1,4 +1,4 @@
-/** How a partnership changes its policy: drafts, their approval, and the versions they become. */
+/** How a partnership changes its policy: drafts, approval and published versions. */
 @NullMarked
 package org.candour.casework.policy;
 

@@ -24,9 +24,10 @@ import org.candour.proof.Outside;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What the service does at its first start after its database was restored from a backup, before it
- * answers anybody: it says so in each partnership's own journal, erases again what was erased since
- * the backup, and signs that. Whatever stops it, the next start goes on.
+ * Recovery that runs at the first startup after a database restore, before any request is served.
+ *
+ * <p>It records the restore in each partnership's journal, repeats the erasures made since the
+ * backup and signs the result. If interrupted, it resumes at the next startup.
  */
 @ApplicationScoped
 public class AfterRestore {
@@ -36,7 +37,7 @@ public class AfterRestore {
   private final InstantSource clock;
   private final CommandRunner runner;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected AfterRestore() {
     this.store = null;
@@ -46,7 +47,6 @@ public class AfterRestore {
     this.runner = null;
   }
 
-  /** Does it with these. */
   @Inject
   public AfterRestore(
       Store store, SignedHeads heads, HeadsFolder folder, Policies policies, InstantSource clock) {
@@ -57,7 +57,7 @@ public class AfterRestore {
     this.runner = new CommandRunner(this.store, policies, clock);
   }
 
-  /** Whether it is still to be done. */
+  /** Returns whether recovery is still pending. */
   public boolean waits() {
     return waiting().isPresent();
   }
@@ -67,10 +67,10 @@ public class AfterRestore {
   }
 
   /**
-   * Does it, if the database was restored. True when it was.
+   * Runs recovery if the database was restored, and returns whether it was.
    *
-   * @throws IllegalStateException when the database says that it was restored and the folder of
-   *     signed heads does not: whoever can write to the database alone cannot have it cut back so
+   * @throws IllegalStateException if the database reports a restore but the signed heads folder
+   *     does not; this stops an attacker with only database access from truncating the audit trail
    */
   public boolean settle() {
     Optional<Restore> restore = waiting();
@@ -96,7 +96,7 @@ public class AfterRestore {
     }
     store.untilDone(
         tx -> {
-          // whoever was signed in then signs in again
+          // invalidate the sessions restored from the backup
           tx.sessions().forget(Clocks.now(clock));
           tx.restores().settled(Clocks.now(clock));
           return true;

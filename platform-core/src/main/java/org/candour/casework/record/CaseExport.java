@@ -35,11 +35,13 @@ import org.candour.proof.ValueRow;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * One export, within one transaction. Of the case every entry is in it, those that are not shown by
- * their hash alone, so that the chain and its end can be checked; of each body the entries that a
- * decision rests on.
+ * Builds one export within a transaction.
  *
- * @param view the case as whoever asks may see it
+ * <p>It includes every entry of the case, with hidden ones represented only by their hash so that
+ * the chain and its head can be verified. From each body it includes the entries on which a
+ * decision depends.
+ *
+ * @param view the case as the caller may see it
  * @param decision the decision to prove; empty for the whole case
  */
 record CaseExport(
@@ -58,7 +60,7 @@ record CaseExport(
     LeafTree tree = new LeafTree();
     tx.heads().leaves(p).forEach(tree::put);
     List<Entry> shown = new Relevant(view, decision).entries();
-    // an entry of which answers are withheld is given by its hash: its bytes hold them
+    // a partly withheld entry is exported as a hash only, because its bytes contain the answers
     Set<Long> places =
         shown.stream()
             .map(Entry::place)
@@ -102,7 +104,7 @@ record CaseExport(
         .collect(Collectors.toSet());
   }
 
-  /** The facts as they were known when it was decided, less what was erased since. */
+  /** Returns the facts as known at the time of the decision, without those erased since. */
   private Facts facts(List<Entry> shown) {
     return decision
         .map(
@@ -137,7 +139,7 @@ record CaseExport(
         .toList();
   }
 
-  /** The versions that the entries shown were judged by. */
+  /** Adds the framework and calendar versions against which the exported entries were validated. */
   private void texts(
       List<StoredEntry> stored, Set<Long> places, ExportFiles export, Set<String> leaves) {
     List<StoredEntry> shown = stored.stream().filter(e -> places.contains(e.place())).toList();

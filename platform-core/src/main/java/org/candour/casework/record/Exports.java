@@ -18,37 +18,37 @@ import org.candour.journal.Happening;
 import org.candour.proof.Octets;
 
 /**
- * Exports of a case and proofs of its decisions: files that anybody can check without this service.
- * They hold what whoever asks may see of the case, and no more; each is recorded as a reading.
+ * Creates case exports and decision proofs: files that can be verified without this service. They
+ * contain only what the caller may see, and each is written to the access log.
  */
 @ApplicationScoped
 public class Exports {
   private final QueryRunner queries;
   private final SignedHeads heads;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Exports() {
     this.queries = null;
     this.heads = null;
   }
 
-  /** Exports from this store, signed by the key of these heads. */
+  /** Creates a service that signs exports with the key of the given tree heads. */
   @Inject
   public Exports(Store store, Policies policies, InstantSource clock, SignedHeads heads) {
     this.queries = new QueryRunner(store, policies, clock);
     this.heads = heads;
   }
 
-  /** A file to be downloaded. */
+  /** A file to download. */
   public record File(String name, Octets content) {
-    /** The name in letters that every system takes. */
+    /** Returns the name restricted to characters that are safe on every file system. */
     public String plainName() {
       return name.replaceAll("[^A-Za-z0-9._-]", "-");
     }
   }
 
-  /** The whole case; empty when there is no such case for this person. */
+  /** Exports a whole case. Empty if the case does not exist for this user. */
   public Optional<File> ofCase(Who who, String reference) {
     sealIfOpen(who, reference);
     return made(
@@ -62,8 +62,8 @@ public class Exports {
   }
 
   /**
-   * The proof of the decision in the entry at this place; empty when there is no such case for this
-   * person, or no decision there that they may see.
+   * Exports the proof of the decision with the given sequence number. Empty if the case does not
+   * exist for this user or the entry is not a decision they may see.
    */
   public Optional<File> ofDecision(Who who, String reference, long place) {
     sealIfOpen(who, reference);
@@ -78,7 +78,7 @@ public class Exports {
                 .map(decision -> file(request, view, Optional.of(decision))));
   }
 
-  /** A file made of what whoever asks may see of a case. */
+  /** Builds a file from the caller's view of a case. */
   private Optional<File> made(
       Who who,
       String reference,
@@ -92,13 +92,16 @@ public class Exports {
             making.apply(request, new CaseViews(request).ofCase(opened, Optional.empty())));
   }
 
-  /** Whether the entry is a decision that can be proven. */
+  /** Returns whether the entry is a decision that can be proved. */
   static boolean decides(Entry entry) {
     return entry.what() instanceof Happening.DecisionMade
         || entry.what() instanceof Happening.DisagreementSettled;
   }
 
-  /** So that what was just written is under a signature too. */
+  /**
+   * Signs a new tree head if the user has access, so that the latest entries are covered by a
+   * signature.
+   */
   private void sealIfOpen(Who who, String reference) {
     if (queries.read(who, request -> request.open(reference).isPresent()).orElse(false)) {
       heads.seal(who.partnership());

@@ -45,7 +45,10 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
   private static final String AGAIN =
       "This had been erased. The database was then restored from a backup in which it still was.";
 
-  /** Says what is not said yet in the partnership's own journal; of each restore at least once. */
+  /**
+   * Records the restore and any lost history in the partnership's journal, unless already recorded.
+   * Every restore gets at least one entry.
+   */
   void say(DatabaseRestored restored, List<DatabaseRestored> lost) {
     PartnershipData.Journal own = partnership().journal();
     List<DatabaseRestored> said =
@@ -73,7 +76,7 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
     return one.kept() == other.kept() && one.hash().equals(other.hash());
   }
 
-  /** Erases those of these values that are there. True when there were any. */
+  /** Erases those of the given values that are present. Returns true if there were any. */
   boolean eraseAgain(String id, Set<String> values) {
     return erase(id, values, Map.of("reason", new Value.Text(AGAIN)));
   }
@@ -82,7 +85,7 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
   boolean erase(String id, Set<String> values, Map<String, Value> reason) {
     List<StoredEntry> stored = tx.journals().newest(p, id, 1, 0);
     if (stored.isEmpty()) {
-      return false; // it began after the backup
+      return false; // the journal was created after the backup
     }
     String kind = stored.get(0).subjectKind().toUpperCase(Locale.ROOT);
     Subject subject = new Subject(Subject.Kind.valueOf(kind), id);
@@ -118,8 +121,11 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
   }
 
   /**
-   * Only the values are known outside the database. Where all of a case that is past its time went,
-   * it was erased as that, and must not come back onto anybody's list for what is no longer known.
+   * Infers whether the case was erased at the end of retention, since only the value ids are stored
+   * outside the database.
+   *
+   * <p>Such a case must be marked as erased again, or its missing facts would put it back on work
+   * lists.
    */
   private boolean wasPastItsTime(String id, PartnershipData.Journal journal, Set<String> values) {
     Assessment then = Engine.assess(data.asCaseFile(id, journal), now, now);
@@ -128,7 +134,7 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
         && its.personal().stream().allMatch(one -> values.contains(one.value()));
   }
 
-  /** What lists say of a case follows from what is left. */
+  /** Rebuilds the case's projections from what remains. */
   private void derive(String id, PartnershipData.Journal left) {
     CaseFile caseFile = data.asCaseFile(id, left);
     Assessment after = Engine.assess(caseFile, now, now);
@@ -167,7 +173,7 @@ record OwnEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant no
     new JournalWriter(p, tx, now).append(id, entries, journal.head(), framework);
   }
 
-  /** The version in force, or the first where none is yet. */
+  /** Returns the version in force, or the first version if none is in force yet. */
   private Framework framework() {
     History history = data.history();
     return history.on(Civil.dayOf(now)).orElseGet(() -> history.versions().get(0));

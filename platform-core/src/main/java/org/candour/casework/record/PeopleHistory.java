@@ -7,12 +7,12 @@ import org.candour.journal.Entry;
 import org.candour.wording.PeopleEntryWords;
 
 /**
- * The journal of a partnership itself.
+ * A partnership's own journal.
  *
- * @param people who they are, and how what they hold stands now
- * @param entries in order
- * @param stored the same as stored, with their hashes
- * @param chainHolds whether every stored hash follows from the bytes beside it and the one before
+ * @param people the people and their current appointments
+ * @param entries the entries in order
+ * @param stored the entries in stored form, with their hashes
+ * @param chainHolds whether every stored hash follows from its entry's bytes and the previous hash
  */
 public record PeopleHistory(
     PeopleView people, List<Entry> entries, List<StoredEntry> stored, boolean chainHolds) {
@@ -21,7 +21,7 @@ public record PeopleHistory(
     stored = List.copyOf(stored);
   }
 
-  /** Says its entries. */
+  /** Returns a formatter for the entries. */
   public PeopleEntryWords words() {
     return new PeopleEntryWords(people.framework(), people.roster(), people.names(), entries);
   }

@@ -1,6 +1,6 @@
 package org.candour.casework.record;
 
-/** What an export says of itself to whoever opens it. */
+/** Generates the read-me file included in an export. */
 final class ReadMe {
   private ReadMe() {}
 

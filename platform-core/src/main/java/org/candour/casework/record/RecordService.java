@@ -17,12 +17,12 @@ import org.candour.journal.Entry;
 import org.candour.journal.Subject;
 import org.candour.tenancy.PartnershipId;
 
-/** The record as it is kept: entries as stored, and who has read what. */
+/** Queries on the audit trail: stored entries, the access log and refusals. */
 public record RecordService(QueryRunner queries) {
 
   /**
-   * The stored entries of a case, as bytes and hashes; empty when there is no such case for this
-   * person.
+   * Returns a case's stored entries, with their bytes and hashes. Empty if the case does not exist
+   * for this user.
    */
   public List<StoredEntry> entries(Who who, String reference) {
     return queries
@@ -36,8 +36,7 @@ public record RecordService(QueryRunner queries) {
   }
 
   /**
-   * The journal of a partnership itself; empty for those who may not read it. The reading is
-   * recorded.
+   * Returns the partnership's own journal and logs the access. Empty if the user may not read it.
    */
   public Optional<PeopleHistory> ofPartnership(Who who) {
     return queries.find(who, ReadKind.CASE, RecordService::ofPartnership);
@@ -61,8 +60,8 @@ public record RecordService(QueryRunner queries) {
   }
 
   /**
-   * Who has opened a case and who was refused it, the newest first; empty for those who are neither
-   * of the business unit nor its scrutineer.
+   * Returns a case's access log, including refused attempts, newest first. Available only to the
+   * business unit and the scrutineer.
    */
   public Optional<Lists.Page<Lists.ReadingRow>> readings(Who who, String reference, int page) {
     return queries.ofCase(
@@ -73,9 +72,9 @@ public record RecordService(QueryRunner queries) {
   }
 
   /**
-   * Who has read what is of the partnership and of no one case, such as its figures, its samples
-   * and the journal of its people, and who was refused; the newest first. Empty for those who are
-   * neither of the business unit nor its scrutineer.
+   * Returns the access log for partnership-wide data such as figures, samples and the people
+   * journal, including refused attempts, newest first. Available only to the business unit and the
+   * scrutineer.
    */
   public Optional<Lists.Page<Lists.ReadingRow>> readings(Who who, int page) {
     return queries.find(
@@ -85,8 +84,8 @@ public record RecordService(QueryRunner queries) {
   }
 
   /**
-   * What was refused in the partnership, the newest first; empty for those who are neither of the
-   * business unit nor its scrutineer. That it was read is recorded.
+   * Returns the partnership's refused commands, newest first, and logs the access. Available only
+   * to the business unit and the scrutineer.
    */
   public Optional<Lists.Page<Refused>> refusals(Who who, int page) {
     return queries.find(who, ReadKind.READINGS, request -> refusals(request, page));
@@ -100,7 +99,7 @@ public record RecordService(QueryRunner queries) {
     return Optional.of(new Refusals(request).page(page));
   }
 
-  /** This reading is among them. */
+  /** Logs this access first, so that it appears in the result. */
   private static Optional<Lists.Page<Lists.ReadingRow>> readings(
       Request request, String subject, int page) {
     if (!request.caller().seesReadings()) {

@@ -18,13 +18,13 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 
 /**
- * What was refused in a partnership: the links of its chain, and before them what was kept before
- * there was one.
+ * Lists a partnership's refused commands: the hash-chained ones, followed by older rows that
+ * predate the chain.
  */
 record Refusals(Request request) {
   private static final String NOBODY_KNOWN = "Somebody who holds nothing here";
 
-  /** Page {@code number} (from 1), the newest first. */
+  /** Returns page {@code number} (from 1), newest first. */
   Lists.Page<Refused> page(int number) {
     PartnershipId p = request.partnership();
     Store.Journals journals = request.tx().journals();
@@ -60,7 +60,7 @@ record Refusals(Request request) {
         row.stale());
   }
 
-  /** Of a case that does not open for whoever asks, nothing is said. */
+  /** Returns the case reference only if the caller has access to the case. */
   private Optional<String> reference(String about) {
     return request
         .tx()
@@ -92,7 +92,7 @@ record Refusals(Request request) {
         request.data().calendar().closed(Civil.dayOf(row.startsAt())));
   }
 
-  /** A rule keeps its id from version to version. */
+  /** Resolves a rule by its id, which is stable across versions. */
   private Refused.Broken rule(String id) {
     Optional<Rule> today = Optional.ofNullable(request.caller().framework().rules().get(id));
     return new Refused.Broken(

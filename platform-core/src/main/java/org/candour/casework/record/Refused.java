@@ -7,14 +7,15 @@ import org.candour.casework.request.Lists;
 import org.candour.rule.Rule;
 
 /**
- * Something that was refused, as it shows to whoever asks.
+ * A refused command as shown to the caller.
  *
- * @param name of whoever wanted it, or that they are not known here
- * @param operation the stored name of what they wanted
- * @param wanted the same in words
- * @param reference of the case; empty where there is none that opens for whoever asks
- * @param rules what refused it
- * @param stale whether what they had seen had changed meanwhile
+ * @param name the name of the user who issued it, or a placeholder if they are unknown in the
+ *     partnership
+ * @param operation the stored name of the command
+ * @param wanted a description of the command
+ * @param reference the case reference; empty if there is no case that the caller can access
+ * @param rules the rules that caused the refusal
+ * @param stale whether it was refused because the user's view was out of date
  */
 public record Refused(
     Instant at,
@@ -30,10 +31,10 @@ public record Refused(
   }
 
   /**
-   * A rule that refused.
+   * A rule that caused a refusal.
    *
-   * @param stated as the newest policy states it that has it
-   * @param today whether today’s policy has it
+   * @param stated the rule as stated in the newest policy that contains it
+   * @param today whether the current policy contains it
    */
   public record Broken(String id, Optional<Rule> stated, boolean today) {}
 }

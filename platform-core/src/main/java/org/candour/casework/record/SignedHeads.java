@@ -35,18 +35,19 @@ import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Signs the head of a partnership's whole record when anything was added to it, and writes it
- * outside the database. A head is not signed over a record that does not hold what was signed
- * before.
+ * Signs a new tree head over a partnership's audit trail whenever it has grown, and copies the head
+ * outside the database.
+ *
+ * <p>Refuses to sign if the audit trail no longer contains what was signed before.
  */
 @ApplicationScoped
 public class SignedHeads {
-  /** A partnership in which nothing is written has a head this often, which says just that. */
+  /** How often an idle partnership gets a new head, which attests that nothing was written. */
   static final Duration AT_REST = Duration.ofHours(24);
 
   private static final int AT_ONCE = 500;
 
-  /** How many journals are read at a time. */
+  /** The number of journals read per batch. */
   private static final int JOURNALS = 200;
 
   private final Store store;
@@ -54,7 +55,7 @@ public class SignedHeads {
   private final HeadsFolder folder;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected SignedHeads() {
     this.store = null;
@@ -63,7 +64,6 @@ public class SignedHeads {
     this.clock = null;
   }
 
-  /** Signs with this key and writes to this folder. */
   @Inject
   public SignedHeads(Store store, SigningKey key, HeadsFolder folder, InstantSource clock) {
     this.store = store.unhurried();
@@ -73,21 +73,20 @@ public class SignedHeads {
   }
 
   /**
-   * How it went.
+   * The result of a signing attempt.
    *
-   * @param signed the head that was signed now; empty where nothing had changed
-   * @param refused why none was signed, in a sentence without any personal text
+   * @param signed the new head; empty if nothing had changed
+   * @param refused why signing was refused, in a sentence with no personal data
    */
   public record Sealed(Optional<SignedHead> signed, Optional<String> refused) {}
 
-  /** The partnerships there are. */
   public List<PartnershipId> partnerships() {
     return store.untilDone(tx -> tx.partnerships().all()).stream()
         .map(StoredPartnership::id)
         .toList();
   }
 
-  /** Every public key that heads on this service were ever signed with, this one's last. */
+  /** Returns every public key that has signed a head on this service, with the current one last. */
   public Set<PublicKeyOf> keys() {
     Set<PublicKeyOf> keys = new LinkedHashSet<>();
     for (PartnershipId p : partnerships()) {
@@ -98,20 +97,19 @@ public class SignedHeads {
     return keys;
   }
 
-  /** The next heads of a partnership after a counter, in order; not all at once. */
+  /** Returns the next batch of a partnership's heads after the given counter, in order. */
   public List<SignedHead> after(PartnershipId p, long counter) {
     return store.untilDone(tx -> tx.heads().after(p, counter, AT_ONCE));
   }
 
-  /** The key that signs. */
   SigningKey key() {
     return key;
   }
 
-  /** Signs what there is, if it is more than was signed, and brings the copy outside up to date. */
+  /** Signs a new head if the audit trail has grown, and updates the external copy. */
   public Sealed seal(PartnershipId p) {
     try {
-      outside(p); // first, so that nothing is signed where the copy outside says otherwise
+      outside(p); // first, so that nothing is signed if the external copy disagrees
       Optional<SignedHead> signed = signed(p);
       if (signed.isPresent()) {
         outside(p);
@@ -156,8 +154,8 @@ public class SignedHeads {
   }
 
   /**
-   * The counter of the last head that was not lost when the database was restored: its newest,
-   * unless the copy outside goes on from an earlier one.
+   * Returns the counter of the last head that survived a database restore: the database's newest,
+   * unless the external copy diverges at an earlier one.
    */
   long kept(PartnershipId p) throws IOException {
     Outside outside = folder.outside(p.value());
@@ -170,14 +168,14 @@ public class SignedHeads {
     return kept == outside.last() ? newest : kept;
   }
 
-  /** What stands outside after this head, and is not in a database that was restored. */
+  /** Returns the external heads after the given one, which the restored database lacks. */
   List<Outside.Lost> lostAfter(PartnershipId p, long kept) throws IOException {
     return folder.outside(p.value()).lostAfter(kept);
   }
 
   /**
-   * Signs what was written after a restore, and goes on outside from the last head that was kept.
-   * Only whoever knows from outside the database that it was restored may call this.
+   * Signs what was written after a restore and continues the external copy from the last surviving
+   * head. Call only if the restore has been confirmed from outside the database.
    */
   void goOn(PartnershipId p, long kept) throws IOException {
     signed(p);
@@ -188,7 +186,7 @@ public class SignedHeads {
     return store.untilDone(tx -> new Signing(p, tx.heads(), tx.partnerships()).sign());
   }
 
-  /** The record is not one that may be signed. */
+  /** Thrown when the audit trail fails an integrity check and must not be signed. */
   private static final class Unsound extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -197,7 +195,7 @@ public class SignedHeads {
     }
   }
 
-  /** One head, within one transaction. */
+  /** Signs one head within a transaction. */
   private final class Signing {
     private final PartnershipId p;
     private final Store.Heads heads;
@@ -295,7 +293,7 @@ public class SignedHeads {
     }
 
     /**
-     * What was erased stands outside before a head holds it, so that it can be erased again after a
+     * Records erasures externally before a head covers them, so that they can be repeated after a
      * restore.
      */
     private void erased(List<String> subjects) {
@@ -310,7 +308,10 @@ public class SignedHeads {
       }
     }
 
-    /** The leaf of a journal that grew, if it is the one that was signed and some more. */
+    /**
+     * Returns the new leaf of a journal, after checking that the journal extends the one that was
+     * signed.
+     */
     private static Leaf grown(String subject, List<Store.Heads.Link> links, Optional<Leaf> signed) {
       Frontier tree = new Frontier();
       Octets previous = Head.start();

@@ -36,13 +36,18 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The entries of bodies' journals on which entries of a case rest: who came and went at the
- * meeting, and what concerned its one item. What the meeting did with other cases is left out; the
- * entry at which the meeting was copied is given by its hash, whatever it is.
+ * Selects, for an export, the entries of body journals on which a case's entries depend: the
+ * meeting's attendance and the case's own item.
+ *
+ * <p>Other cases' items are omitted. The entry at which the sitting was snapshotted is always
+ * included, at least by its hash.
  */
 record Sittings(PartnershipId p, Store.Tx tx, PartnershipData data, LeafTree tree) {
 
-  /** By the key of the body's leaf, the entries in order of place, each with its path. */
+  /**
+   * Returns the entries in sequence order with their Merkle inclusion paths, by the key of the
+   * body's leaf.
+   */
   Map<String, List<Shown>> of(List<Entry> ofCase) {
     Map<String, List<Sitting>> byBody = new LinkedHashMap<>();
     for (Entry entry : ofCase) {
@@ -111,7 +116,7 @@ record Sittings(PartnershipId p, Store.Tx tx, PartnershipData data, LeafTree tre
     return meeting(what).filter(sitting.meeting()::equals).isPresent();
   }
 
-  /** The meeting of what concerns a meeting as a whole. */
+  /** Returns the meeting id of an event that concerns a whole meeting. */
   private static Optional<String> meeting(Happening what) {
     if (what instanceof MeetingCalled it) {
       return Optional.of(it.meeting());

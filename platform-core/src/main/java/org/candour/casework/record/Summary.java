@@ -30,8 +30,8 @@ import org.candour.wording.EntryWords;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an export holds, as text for a person. Everything in it is read from the entries that are
- * shown; people stand in it by post or seat, as in the record.
+ * Generates the human-readable summary of an export. It uses only the exported entries, and
+ * identifies people by post or seat, as the audit trail does.
  */
 public record Summary(
     CaseView view, List<Entry> shown, Optional<Entry> decision, Facts known, Instant now) {
@@ -75,7 +75,7 @@ public record Summary(
         view.framework(), view.assessment(), view.frameworks(), shown, this::capacity);
   }
 
-  /** In what somebody recorded anything here. */
+  /** Returns the capacity in which the person recorded an exported entry. */
   private String capacity(PersonId person) {
     return shown.stream()
         .map(entry -> entry.stamp().by())
@@ -111,7 +111,9 @@ public record Summary(
     }
   }
 
-  /** One decision: what was known, what was tried, who was there, how it came out. */
+  /**
+   * Describes one decision: the known facts, the rules evaluated, the attendance and the outcome.
+   */
   private final class Decided {
     private final Entry entry;
     private final List<String> lines;
@@ -224,7 +226,7 @@ public record Summary(
           .orElse("somebody who is not listed as present");
     }
 
-    /** A value that was erased since says so. */
+    /** Lists the facts, marking those that have since been erased. */
     private void facts() {
       section("Facts as known then");
       new TreeMap<>(known.values())

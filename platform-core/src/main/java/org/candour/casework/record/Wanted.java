@@ -3,7 +3,7 @@ package org.candour.casework.record;
 import java.util.Map;
 import java.util.Set;
 
-/** What somebody wanted who was refused, in words, by the stored name of what they asked. */
+/** User-facing descriptions of commands, by stored name, for the list of refusals. */
 final class Wanted {
   private static final Map<String, String> WORDS =
       Map.ofEntries(
@@ -117,12 +117,12 @@ final class Wanted {
 
   private Wanted() {}
 
-  /** In words; of a name that is in none of them, the name itself. */
+  /** Returns the description of a command, or its stored name if it has none. */
   static String words(String operation) {
     return WORDS.getOrDefault(operation, operation);
   }
 
-  /** The stored names that have words. */
+  /** Returns the stored names that have a description. */
   static Set<String> known() {
     return WORDS.keySet();
   }

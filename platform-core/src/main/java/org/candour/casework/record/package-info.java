@@ -1,4 +1,4 @@
-/** The record itself: its entries, who has read it, exports, proofs and signed heads. */
+/** The audit trail: journal entries, the access log, exports, proofs and signed tree heads. */
 @NullMarked
 package org.candour.casework.record;
 

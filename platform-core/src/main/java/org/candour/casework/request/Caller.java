@@ -11,13 +11,13 @@ import org.candour.framework.Framework;
 import org.candour.rule.Reason;
 
 /**
- * Where somebody stands in one partnership today.
+ * A user's current roles in one partnership.
  *
- * @param capacities what they hold there, in words
+ * @param capacities the descriptions of their roles
  * @param agencies the agencies they work for
- * @param runs whether they hold a post of the business unit
- * @param scrutinises whether they hold a post that scrutinises
- * @param closed whether the partnership is closed, so that nobody writes in it
+ * @param runs whether they hold a business unit post
+ * @param scrutinises whether they hold a scrutineer post
+ * @param closed whether the partnership is closed, and so read-only
  */
 public record Caller(
     Who who,
@@ -28,14 +28,14 @@ public record Caller(
     boolean scrutinises,
     Framework framework,
     boolean closed) {
-  /** What whoever wants to write in a partnership that is closed is told. */
+  /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
       Reason.authority("This partnership is closed. You can read everything, and add nothing.")
           .toMend(
               "You can still end appointments and access, and erase data. For anything else, ask the"
                   + " operator to reopen it.");
 
-  /** In a partnership that is open. */
+  /** Creates a caller in an open partnership. */
   public Caller(
       Who who,
       String name,
@@ -47,7 +47,7 @@ public record Caller(
     this(who, name, capacities, agencies, runs, scrutinises, framework, false);
   }
 
-  /** Where somebody stands now; empty when they hold nothing there. */
+  /** Resolves the user's current roles. Empty if they have none in the partnership. */
   static Optional<Caller> of(Who who, PartnershipData data, Instant now) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
     List<Appointment> held = authority.held().heldBy(who.person(), authority.day());
@@ -67,7 +67,9 @@ public record Caller(
                     data.closed()));
   }
 
-  /** Whether they may see who has opened a case: the business unit and the scrutineer may. */
+  /**
+   * Returns whether the user may see the access log, as the business unit and the scrutineer may.
+   */
   public boolean seesReadings() {
     return runs || scrutinises;
   }

@@ -10,7 +10,7 @@ import org.candour.body.appointment.HoldsSeat;
 import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 
-/** In what capacity somebody acts, in words, from what they hold that day. */
+/** Describes the capacity in which a person acts, from their appointments on a day. */
 public final class Capacity {
   private Capacity() {}
 
@@ -19,7 +19,7 @@ public final class Capacity {
     return all(data.appointments().heldBy(person, day), framework);
   }
 
-  /** Each post or seat, or the agencies of somebody who holds none. */
+  /** Returns each post or seat or, if there are none, the person's agencies. */
   static List<String> all(List<Appointment> held, Framework framework) {
     List<String> posts = held.stream().flatMap(a -> post(a, framework)).distinct().toList();
     return posts.isEmpty()

@@ -22,9 +22,9 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 import org.candour.time.When;
 
-/** What somebody wants to have written, on their terms. */
+/** The context in which a command executes: the request and the command's options. */
 public record Change(Request request, Terms terms) {
-  /** The answer under which the reason for going against a rule is kept. */
+  /** The id of the answer that stores the reason for overriding a rule. */
   private static final String WHY = "why";
 
   public Caller caller() {
@@ -66,7 +66,9 @@ public record Change(Request request, Terms terms) {
         terms.why());
   }
 
-  /** The reason is free text, so it is kept like any other answer: apart from the journal. */
+  /**
+   * Adds the reason as an answer, so that like other free text it is stored outside the journal.
+   */
   private Happening withReason(Happening what) {
     if (terms.why().isEmpty() || what instanceof Happening.FactsRecorded) {
       return what;
@@ -76,7 +78,7 @@ public record Change(Request request, Terms terms) {
     return what.answering(answers);
   }
 
-  /** The record keeps an id and no name, so it takes people only who have a name here. */
+  /** Refuses a person with no name in the partnership, because the journal stores only ids. */
   public void known(PersonId person) {
     if (!data().names().containsKey(person.value())) {
       throw new Undone(
@@ -98,7 +100,10 @@ public record Change(Request request, Terms terms) {
     return new JournalWriter(partnership(), tx(), now());
   }
 
-  /** Whether the command rests on what was seen, and what was seen has changed since. */
+  /**
+   * Returns whether the command uses optimistic locking and the journal has changed since the user
+   * read it.
+   */
   public boolean stale(Command command, Octets head) {
     return command.restsOnView()
         && terms.seen().isPresent()

@@ -9,7 +9,7 @@ import org.candour.casework.store.Store;
 import org.candour.casework.store.opening.SandboxId;
 import org.candour.tenancy.PartnershipId;
 
-/** The one clock of the service, at its edge. Everything within is told the time. */
+/** Provides the service's only clock. Inner layers receive the time as an argument. */
 @ApplicationScoped
 public class Clocks {
   @Produces
@@ -17,13 +17,13 @@ public class Clocks {
     return InstantSource.system();
   }
 
-  /** The same by the clock of a partnership: that of a sandbox may be ahead. */
+  /** Returns the current time for a partnership. A sandbox's clock may run ahead. */
   public static Instant now(InstantSource clock, PartnershipId p, Store.Tx tx) {
     Instant now = now(clock);
     return SandboxId.is(p) ? now.plusSeconds(tx.sandboxes().ahead(p)) : now;
   }
 
-  /** The instants of the record: UTC to the microsecond. */
+  /** Returns the current time at the journal's precision of one microsecond. */
   public static Instant now(InstantSource clock) {
     return clock.instant().truncatedTo(ChronoUnit.MICROS);
   }

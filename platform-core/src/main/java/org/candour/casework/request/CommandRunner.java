@@ -23,13 +23,13 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * How every command is carried out: in one transaction, again from the start when a race was lost,
- * once for an idempotency key, and with its refusal recorded.
+ * Executes commands. Each runs in one transaction, is retried after a write conflict, runs at most
+ * once per idempotency key and has any refusal recorded.
  */
 public final class CommandRunner {
   private static final int ANSWERED = 200;
 
-  /** What is not found when a case or its partnership does not open. */
+  /** The not-found targets that mean the caller has no access to a case or its partnership. */
   private static final Set<String> NOT_OPENED = Set.of("case", "partnership");
 
   private final Store store;
@@ -45,18 +45,18 @@ public final class CommandRunner {
   }
 
   /**
-   * One command, carried out in the transaction it is given. It answers with what was written,
-   * under a key to find it by.
+   * The body of a command, run in the given transaction. Returns the result and a key by which to
+   * find it again.
    */
   @FunctionalInterface
   public interface Work<T> {
     Written<T> in(Change change);
   }
 
-  /** What was written and where it can be seen again. */
+  /** A command's result, with the key by which it can be loaded again. */
   public record Written<T>(T now, String where) {}
 
-  /** How what was written before under the same key is shown again. */
+  /** Reloads the result of an earlier request that used the same idempotency key. */
   @FunctionalInterface
   public interface Again<T> {
     Outcome<T> show(String where);
@@ -79,7 +79,7 @@ public final class CommandRunner {
     }
   }
 
-  /** Work that this service does by its configuration, for nobody who is signed in. */
+  /** Work that the service performs itself, without a signed-in user. */
   @FunctionalInterface
   public interface Founding<T> {
     T in(PartnershipData data, Store.Tx tx, Instant now);
@@ -94,8 +94,8 @@ public final class CommandRunner {
   }
 
   /**
-   * Lets somebody in who holds nothing here yet. That they were refused is recorded as of anybody
-   * else.
+   * Executes a command for a user who has no role in the partnership yet. A refusal is recorded as
+   * usual.
    */
   public <T> Outcome<T> enter(Who who, Command command, Founding<T> work) {
     try {
@@ -123,7 +123,7 @@ public final class CommandRunner {
           Outcome<T> done = carryOut(who, command, terms, subject, work, tx);
           return () -> done;
         };
-    // by its key it is found if it was written
+    // with a key, retrying an uncertain commit is safe: the stored reply is found
     return (terms.key().isPresent() ? store.untilSure(attempt) : store.untilDone(attempt)).get();
   }
 
@@ -172,8 +172,9 @@ public final class CommandRunner {
   }
 
   /**
-   * What was asked for may be anything that somebody typed, so only what there is is named. A case
-   * that does not open is not found, and so never refuses.
+   * Resolves the requested subject, which is arbitrary user input, so that only an existing case or
+   * meeting is recorded. An inaccessible case gives not found rather than a refusal, so it never
+   * gets here.
    */
   private static Optional<String> opened(Request request, String asked) {
     int slash = asked.indexOf('/');
@@ -192,7 +193,7 @@ public final class CommandRunner {
     tx.requests().keepReply(who.partnership(), who.person(), command.operation(), key, reply);
   }
 
-  /** What makes a request the same request: what is asked, on what terms, and of what. */
+  /** Hashes what identifies a request: the command, its options and its subject. */
   private static Octets hash(Command command, Terms terms, Optional<String> subject) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(subject.orElse("").getBytes(StandardCharsets.UTF_8));
@@ -202,8 +203,8 @@ public final class CommandRunner {
   }
 
   /**
-   * A refusal is a value, so that it is recorded although nothing else is written. It names rules,
-   * never values.
+   * Records a refusal in its own transaction, since the command was rolled back. It stores rule
+   * ids, never values.
    */
   private void recordRefusal(Who who, Command command, Optional<String> about, Outcome<?> outcome) {
     if (refused(outcome) && !isClosed(outcome)) {
@@ -223,17 +224,20 @@ public final class CommandRunner {
     }
   }
 
-  /** The record of a partnership that is closed does not grow, by what was refused either. */
+  /** The audit trail of a closed partnership must not grow, even through refusals. */
   private static boolean isClosed(Outcome<?> outcome) {
     return outcome instanceof Outcome.Refused<?> it && it.reasons().contains(Caller.CLOSED);
   }
 
-  /** The case in which something was to be written: of an agenda, the one to be put on it. */
+  /**
+   * Returns the case that a command targets. For listing an agenda item, this is the case being
+   * listed.
+   */
   private static Optional<String> caseConcerned(Command command, Optional<String> subject) {
     return command instanceof Command.ListItem it ? Optional.of(it.reference()) : subject;
   }
 
-  /** Whoever wanted to write in a case that does not open for them is seen to have tried. */
+  /** Logs an attempt to write to a case that the user cannot access. */
   private void recordClosed(Who who, Optional<String> subject, Outcome<?> outcome) {
     if (outcome instanceof Outcome.NotFound<?> missing && NOT_OPENED.contains(missing.what())) {
       subject.ifPresent(

@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What a template lacks.
+ * The partnership-specific values that turn a template into a first version.
  *
- * @param region whose bank holidays are not worked
- * @param from the day from which it is in force
+ * @param region the region whose bank holidays are non-working days
+ * @param from the effective date
  */
 public record FirstVersion(PartnershipId partnership, String name, String region, LocalDate from) {}

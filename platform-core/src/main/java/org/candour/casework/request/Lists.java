@@ -8,24 +8,24 @@ import java.util.Optional;
 import org.candour.casework.store.ReadKind;
 import org.candour.time.When;
 
-/** The rows of list pages. */
+/** The row types of the list pages. */
 public final class Lists {
   private Lists() {}
 
-  /** So many are counted for a page: to count all would take longer with every case. */
+  /** The cap on counts shown on a page. An exact count would get slower with every case. */
   public static final int COUNTED = 1_000;
 
   /**
-   * A page of rows, counted from 1.
+   * A page of rows, numbered from 1.
    *
-   * @param more whether there are more than this total
+   * @param more whether the total is capped and more rows exist
    */
   public record Page<T>(List<T> rows, int number, int size, long total, boolean more) {
     public Page {
       rows = List.copyOf(rows);
     }
 
-    /** One of which the total is whole. */
+    /** Creates a page with an exact total. */
     public Page(List<T> rows, int number, int size, long total) {
       this(rows, number, size, total, false);
     }
@@ -36,27 +36,27 @@ public final class Lists {
           all.stream().skip((number - 1L) * size).limit(size).toList(), number, size, all.size());
     }
 
-    /** How many pages there are; at least one. */
+    /** Returns the number of pages, at least one. */
     public int pages() {
       return (int) Math.max(1, (total + size - 1) / size);
     }
   }
 
   /**
-   * Cases with the mark by which whoever asks reads on from here.
+   * Cases with the cursor from which the client continues reading.
    *
-   * @param more whether there is more to be read at once
+   * @param more whether more results are available immediately
    */
   public record Marked<T>(T cases, String mark, boolean more) {}
 
-  /** A partnership that somebody holds something in. */
+  /** A partnership in which a user has a role. */
   public record Membership(String partnership, String name) {}
 
   /**
-   * A case in the list.
+   * A row in the case list.
    *
-   * @param initials of whom it is about; empty while no name is known
-   * @param found by what it was found; empty where it was by its reference, or not looked for
+   * @param initials the initials of the case's subject; empty while no name is known
+   * @param found what matched the search; empty for a match by reference or if there was no search
    */
   public record CaseRow(
       String reference,
@@ -67,7 +67,7 @@ public final class Lists {
       Optional<Instant> nextDue,
       String initials,
       Optional<Found> found) {
-    /** Its status in words. */
+    /** Returns the status formatted for display. */
     public String stands() {
       return status.substring(0, 1).toUpperCase(Locale.UK) + status.substring(1).replace('-', ' ');
     }
@@ -115,14 +115,14 @@ public final class Lists {
   }
 
   /**
-   * Something due in the work list.
+   * A row in the work list.
    *
-   * @param reference the case; empty for what comes round outside any
-   * @param outside the body with which it comes round, when it belongs to no case
-   * @param closed why no work is done on its last day; empty where it is a working day
-   * @param stands how it stands, in words, where its last day alone does not say it
-   * @param nobody that there is nobody to do it, in words; empty where there is somebody
-   * @param task what of which case it is; empty for what belongs to none
+   * @param reference the case reference; empty for recurring work outside any case
+   * @param outside the body, for recurring work outside any case
+   * @param closed the reason its last day is not a working day; empty if it is one
+   * @param stands a status text, if the due date alone does not convey the status
+   * @param nobody a warning that no one is appointed to do the work; otherwise empty
+   * @param task the task within its case; empty if it belongs to no case
    */
   public record WorkRow(
       String reference,
@@ -138,7 +138,7 @@ public final class Lists {
       Optional<String> stands,
       Optional<String> nobody,
       Optional<Task> task) {
-    /** Something that belongs to no known step of a case. */
+    /** Creates a row that is not linked to a step of a case. */
     public WorkRow(
         String reference,
         String title,
@@ -168,7 +168,7 @@ public final class Lists {
           Optional.empty());
     }
 
-    /** Something due in a case. */
+    /** Creates a row for a deadline in a case. */
     public WorkRow(
         String reference,
         String title,
@@ -193,22 +193,22 @@ public final class Lists {
           Optional.empty());
     }
 
-    /** The same, due on a day that this closes. */
+    /** Returns a copy with the reason its last day is not a working day. */
     public WorkRow closed(Optional<String> why) {
       return with(why, stands, nobody, task);
     }
 
-    /** The same, standing so. */
+    /** Returns a copy with a status text. */
     public WorkRow standing(Optional<String> how) {
       return with(closed, how, nobody, task);
     }
 
-    /** The same, with nobody to do it. */
+    /** Returns a copy with a warning that no one is appointed to do the work. */
     public WorkRow nobody(Optional<String> says) {
       return with(closed, stands, says, task);
     }
 
-    /** The same as this step of its case. */
+    /** Returns a copy linked to a task in its case. */
     public WorkRow of(Task its) {
       return with(closed, stands, nobody, Optional.of(its));
     }
@@ -222,47 +222,48 @@ public final class Lists {
   }
 
   /**
-   * What is to be done of a case.
+   * Identifies a task in a case.
    *
-   * @param review the review; empty for a duty of the case itself, and for what is no step
-   * @param step the step, the action or the note, by its id
-   * @param initials of whom the case is about; empty while no name is known
+   * @param review the review; empty for a duty of the case itself, and for a task that is not a
+   *     step
+   * @param step the id of the step, action or note
+   * @param initials the initials of the case's subject; empty while no name is known
    */
   public record Task(Kind kind, Optional<String> review, String step, String initials) {
-    /** What it is. */
+    /** The type of a task. */
     public enum Kind {
       STEP,
-      /** After a review. */
+      /** An action that follows a review. */
       ACTION,
-      /** Whoever looks set it themself. */
+      /** A task that the viewer set for themselves. */
       OWN
     }
 
-    /** A step. */
+    /** Creates a task for a step. */
     public Task(Optional<String> review, String step, String initials) {
       this(Kind.STEP, review, step, initials);
     }
   }
 
   /**
-   * Which part of a work list somebody looks at.
+   * A filter on the work list.
    *
-   * @param mine only what whoever asks owes; the counts are then of that too
-   * @param due all, what is overdue, or what is due within a week
+   * @param mine whether to show and count only the caller's own work
+   * @param due all items, overdue items or those due within a week
    */
   public record Wanted(boolean mine, Due due) {
-    /** By when it is due. */
+    /** A filter on the due date. */
     public enum Due {
       ALL,
       OVERDUE,
       WEEK;
 
-      /** As it stands in addresses. */
+      /** Returns the value used in URLs. */
       public String code() {
         return name().toLowerCase(Locale.ROOT);
       }
 
-      /** Of such a code; all where there is none of it. */
+      /** Parses a code, defaulting to {@code ALL}. */
       public static Due of(String code) {
         return Arrays.stream(values())
             .filter(one -> one.code().equals(code))
@@ -273,18 +274,18 @@ public final class Lists {
   }
 
   /**
-   * Where something comes round that belongs to no case.
+   * Identifies recurring work that belongs to no case.
    *
-   * @param body empty for a duty that stands with none
-   * @param duty the duty; empty for a meeting that is to be held
+   * @param body the body id; empty for a duty that belongs to no body
+   * @param duty the duty; empty for a required meeting
    */
   public record Outside(String body, Optional<String> duty) {}
 
   /**
-   * What nobody carries any more when an appointment ends.
+   * What is left without a holder when an appointment ends.
    *
-   * @param seats the seats and posts that fall vacant by it, a sentence each
-   * @param due what is due and has nobody left to do it, the soonest first
+   * @param seats one sentence for each seat or post that falls vacant
+   * @param due the deadlines that become unassigned, earliest first
    */
   public record Left(List<String> seats, List<WorkRow> due) {
     public Left {
@@ -292,24 +293,24 @@ public final class Lists {
       due = List.copyOf(due);
     }
 
-    /** Whether others carry on with everything. */
+    /** Returns whether everything is still covered by others. */
     public boolean isNothing() {
       return seats.isEmpty() && due.isEmpty();
     }
   }
 
   /**
-   * A meeting of a case of which somebody has not said whether its record is right.
+   * A meeting record in a case that the user has not yet confirmed.
    *
-   * @param place the entry that rests on it
-   * @param waits whether that counts only once it is confirmed
+   * @param place the sequence number of the entry that depends on the meeting
+   * @param waits whether that entry takes effect only once confirmed
    */
   public record ToConfirm(String reference, long place, Instant recorded, boolean waits) {}
 
   /**
-   * A meeting in the list.
+   * A row in the meeting list.
    *
-   * @param closed why nobody works on its day; empty where it is a working day
+   * @param closed the reason the meeting day is not a working day; empty if it is one
    */
   public record MeetingRow(
       String body,
@@ -320,27 +321,30 @@ public final class Lists {
       Optional<String> closed) {}
 
   /**
-   * Somebody opened a case, or was refused it.
+   * An access log entry: a user opened a case or was refused access.
    *
-   * @param name of whoever it was, or that they are not known here
-   * @param capacity what they held then, in words; empty when nothing
-   * @param part which part of it, in words; empty for the whole
+   * @param name the user's name, or a placeholder if they are unknown in the partnership
+   * @param capacity their roles at the time; empty if they had none
+   * @param part a description of the part accessed; empty for the whole case
    */
   public record ReadingRow(
       Instant at, String name, String capacity, ReadKind what, String part, boolean refused) {}
 
-  /** The counts on top of the work list. On a page more than {@link #COUNTED} means just that. */
+  /**
+   * The counts at the top of the work list. On a page, a value above {@link #COUNTED} means only
+   * that the cap was exceeded.
+   */
   public record Counts(long openCases, long overdue, long dueThisWeek) {}
 
-  /** A request to open a case that waits for an answer. */
+  /** A pending request for access to a case. */
   public record RequestRow(String reference, String name, When asked) {}
 
   /**
-   * The work list of one person.
+   * One user's work list.
    *
-   * @param requests the requests that wait for the business unit; none for others
-   * @param toConfirm the meetings of which they have not said whether the record is right
-   * @param toApprove the version of the policy that waits for them to approve it
+   * @param requests the access requests that await the business unit; empty for other users
+   * @param toConfirm the meeting records that the user has not yet confirmed
+   * @param toApprove the policy version that awaits the user's approval
    */
   public record Work(
       Counts counts,
@@ -349,7 +353,7 @@ public final class Lists {
       List<RequestRow> requests,
       List<ToConfirm> toConfirm,
       Optional<Integer> toApprove) {
-    /** One without a version to approve. */
+    /** Creates a work list with no version to approve. */
     public Work(
         Counts counts,
         Page<WorkRow> due,

@@ -39,8 +39,8 @@ import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
 /**
- * One transaction's view of one partnership, read as the engine wants it. Each kind of row is read
- * once.
+ * One transaction's view of a partnership, in the form that the engine needs. Each kind of row is
+ * read only once.
  */
 public final class PartnershipData {
   private final PartnershipId p;
@@ -59,7 +59,7 @@ public final class PartnershipData {
   private final List<CallbackRow> callbacks;
   private Optional<Map<String, String>> names;
 
-  /** As it holds on the day of this instant. */
+  /** Loads the data in force on the day of the given instant. */
   public PartnershipData(PartnershipId p, Store.Tx tx, Policies policies, java.time.Instant now) {
     this(p, tx, policies, policies.referenceData(p, tx, now).orElseThrow());
   }
@@ -87,12 +87,12 @@ public final class PartnershipData {
     return calendar;
   }
 
-  /** Which days would be worked by a version that need not be kept yet. */
+  /** Returns the working calendar for a calendar version that may not be stored yet. */
   public WorkingCalendar calendar(StoredCalendar version) {
     return versions.apply(version).meeting(calendar.meetings());
   }
 
-  /** The same calendar for a case that is tried by another version. */
+  /** Returns the working calendar for a dry run against another framework version. */
   public WorkingCalendar calendar(Framework tried) {
     return meeting(
         calendar, calendarsRead(Stream.concat(history.versions().stream(), Stream.of(tried))));
@@ -102,7 +102,7 @@ public final class PartnershipData {
     return versions.flatMap(one -> one.calendarsRead().stream()).collect(Collectors.toSet());
   }
 
-  /** Meetings are read only where a policy counts from the calendar of a body. */
+  /** Adds meeting dates, loading them only for the bodies whose meetings a policy counts from. */
   private WorkingCalendar meeting(WorkingCalendar days, Set<String> bodies) {
     if (bodies.equals(days.meetings().keySet())) {
       return days;
@@ -120,14 +120,14 @@ public final class PartnershipData {
     return appointments;
   }
 
-  /** Whether the partnership is closed, so that nobody writes in it. */
+  /** Returns whether the partnership is closed, and so read-only. */
   public boolean closed() {
     return closed;
   }
 
-  /** A journal with the hash it ends in. */
+  /** A journal with the hash at the head of its chain. */
   public record Journal(List<Entry> entries, Octets head) {
-    /** The journal of a subject that is only now to have one. */
+    /** Returns the empty journal of a new subject. */
     public static Journal begun() {
       return new Journal(List.of(), Octets.of(Chain.start()));
     }
@@ -149,7 +149,7 @@ public final class PartnershipData {
         JournalReader.opened(sealed.entries(), tx.journals().values(p, row.id())), sealed.head());
   }
 
-  /** What the engine is given about the people of the partnership. */
+  /** Returns the engine's input for the partnership's people. */
   public PeopleFile peopleFile(Subject subject, Journal journal, boolean founding) {
     return new PeopleFile(subject, journal.entries(), history, calendar, founding);
   }
@@ -194,19 +194,19 @@ public final class PartnershipData {
         .toList();
   }
 
-  /** The case of this reference, or of the one that somebody meant who typed this. */
+  /** Finds a case by its exact reference or by a loosely typed form of it. */
   public Optional<CaseRow> caseOf(String reference) {
     return tx.cases()
         .byReference(p, reference)
         .or(() -> tx.cases().byReference(p, referenceMeant(reference)));
   }
 
-  /** A reference, or its beginning, as it would be stored. */
+  /** Normalises a typed reference, or a prefix of one, to its stored form. */
   public String referenceMeant(String typed) {
     return references().meant(typed);
   }
 
-  /** Whether somebody who typed this can only mean a reference. */
+  /** Returns whether the input can only be a case reference. */
   public boolean isReference(String typed) {
     return references().isOne(typed);
   }
@@ -220,20 +220,20 @@ public final class PartnershipData {
             .toList());
   }
 
-  /** What the references of new cases begin with. */
+  /** Returns the prefix of new case references. */
   public static String beginning(PartnershipId p, Framework framework) {
     return framework.words().getOrDefault("case reference", p.value().toUpperCase(Locale.ROOT));
   }
 
-  /** A case as it stands in this transaction. */
+  /** A case as loaded in this transaction. */
   public record Loaded(Journal journal, CaseFile caseFile, Assessment assessment) {}
 
-  /** Read once, until something is written in it. */
+  /** Loads a case, caching it until it is written to. */
   public Loaded caseFile(String caseId, java.time.Instant now) {
     return cases.computeIfAbsent(caseId, id -> loaded(id, journal(Subject.ofCase(id), id), now));
   }
 
-  /** The same, faster where the journal was read lately. */
+  /** Loads a case from its row, which is faster if the journal is in the shared cache. */
   public Loaded caseFile(CaseRow row, java.time.Instant now) {
     return written.contains(row.id())
         ? caseFile(row.id(), now)
@@ -245,14 +245,16 @@ public final class PartnershipData {
     return new Loaded(journal, caseFile, Engine.assess(caseFile, now, now));
   }
 
-  /** What was made of this very journal in this transaction, if anything was. */
+  /**
+   * Returns the assessment already calculated for exactly this journal in this transaction, if any.
+   */
   public Optional<Assessment> assessed(String caseId, Journal journal) {
     return Optional.ofNullable(cases.get(caseId))
         .filter(loaded -> loaded.journal().head().equals(journal.head()))
         .map(Loaded::assessment);
   }
 
-  /** The case was created in this transaction, so that nothing but its own rows can name it. */
+  /** Marks a case as created in this transaction, so that only its own rows can refer to it. */
   public void created(String caseId) {
     created.add(caseId);
   }
@@ -261,21 +263,21 @@ public final class PartnershipData {
     return created.contains(caseId);
   }
 
-  /** These entries were appended to a case. Answers with the new head of its chain. */
+  /** Adds newly appended entries to the journal cache, and returns the new head of the chain. */
   public Octets appended(String caseId, List<StoredEntry> entries) {
     recent.appended(p, caseId, entries);
     return entries.get(entries.size() - 1).hash();
   }
 
-  /** The case was written in. */
+  /** Marks a case as written to, which evicts it from this transaction's cache. */
   public void changed(String caseId) {
     written.add(caseId);
     cases.remove(caseId);
   }
 
   /**
-   * The body's journal with what its agendas need of each case. Only the cases of the meeting asked
-   * for are read.
+   * Returns a body's journal with summaries of the cases on its agenda. Only the cases of the given
+   * meeting are loaded.
    */
   public BodyFile bodyFile(
       String body, Journal journal, Optional<String> meeting, java.time.Instant now) {
@@ -300,36 +302,35 @@ public final class PartnershipData {
         Engine.access(file.caseFile()).excluded().keySet());
   }
 
-  /** Who can be told by mail. */
+  /** Returns the people who have an email address. */
   public Set<PersonId> reached() {
     return reached;
   }
 
-  /** The programs that are told when a case changes. */
+  /** Returns the registered webhooks. */
   public List<CallbackRow> callbacks() {
     return callbacks;
   }
 
-  /** Who covers for somebody on a day. */
+  /** Returns the cover arranged for a person on a day. */
   public Optional<Covering> cover(PersonId person, LocalDate day) {
     return Optional.ofNullable(reaches.get(person))
         .flatMap(PersonRow::cover)
         .filter(its -> its.on(day));
   }
 
-  /** The telephone number of somebody. */
   public Optional<String> telephone(PersonId person) {
     return Optional.ofNullable(reaches.get(person)).flatMap(PersonRow::telephone);
   }
 
-  /** For whom somebody covers on a day. */
+  /** Returns the people for whom the given person covers on a day. */
   public Set<PersonId> coveredBy(PersonId person, LocalDate day) {
     return reaches.keySet().stream()
         .filter(other -> cover(other, day).filter(its -> its.by().equals(person)).isPresent())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** After a name was written. */
+  /** Clears the cached names after a name has been written. */
   public void forgetNames() {
     names = Optional.empty();
   }

@@ -24,8 +24,8 @@ import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The frameworks and calendars of each partnership, read once for each published text, with its
- * people and what they hold.
+ * Caches each partnership's frameworks, calendars, people and appointments. Each published text is
+ * parsed only once.
  */
 @ApplicationScoped
 public class Policies {
@@ -35,7 +35,7 @@ public class Policies {
   private final RecentJournals recentJournals = new RecentJournals();
   private final PolicyTexts texts;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Policies() {
     this.texts = null;
@@ -47,9 +47,11 @@ public class Policies {
   }
 
   /**
-   * Reads again only what there is something newer of. It is asked before anything is written in
-   * the transaction, so that nothing is kept that may be undone. Empty where no framework was
-   * published, such as where there is no such partnership.
+   * Returns the reference data, reloading only what has changed. Empty if no framework is
+   * published, as for an unknown partnership.
+   *
+   * <p>Call this before the transaction writes anything, so that data that may be rolled back is
+   * never cached.
    */
   Optional<ReferenceData> referenceData(PartnershipId p, Store.Tx tx, Instant now) {
     return tx.partnerships().newest(p).map(newest -> referenceData(p, newest, tx, now));
@@ -103,7 +105,7 @@ public class Policies {
         all.getOrDefault(true, List.of()));
   }
 
-  /** How published texts and drafts are read. */
+  /** Returns the parser for published texts and drafts. */
   public PolicyTexts texts() {
     return texts;
   }
@@ -112,12 +114,12 @@ public class Policies {
     return recentJournals;
   }
 
-  /** What everybody known to the partnership is called, by the id of the person. */
+  /** Returns the names of everyone known to the partnership, by person id. */
   static Map<String, String> names(PartnershipId p, Store.Tx tx) {
     return names(people(p, tx));
   }
 
-  /** Whoever was invited and has not come in holds nothing, and can be named nowhere. */
+  /** Excludes pending invitees, who have no roles and cannot be selected anywhere. */
   private static List<PersonRow> people(PartnershipId p, Store.Tx tx) {
     return tx.appointments().people(p).stream()
         .filter(one -> !InvitedPerson.is(one.person()))
@@ -132,12 +134,12 @@ public class Policies {
 
   private record Dated(PartnershipId partnership, String region, int version) {}
 
-  /** The text is the same for the same hash, whoever published it. */
+  /** Parses a framework, cached by its hash across all partnerships. */
   private Framework read(StoredFramework stored) {
     return byHash.computeIfAbsent(stored.sha256(), h -> texts.framework(stored.text()));
   }
 
-  /** The current calendar: the newest version kept. */
+  /** Returns the current calendar, which is the newest stored version. */
   private WorkingCalendar calendar(PartnershipId p, String region, Store.Tx tx) {
     List<StoredCalendar> kept = tx.partnerships().calendars(p);
     StoredCalendar newest = kept.get(kept.size() - 1);
@@ -145,12 +147,15 @@ public class Policies {
         new Dated(p, region, newest.version()), d -> calendar(region, newest));
   }
 
-  /** A version of a calendar that need not be kept yet. */
+  /** Builds the calendar for a version that may not be stored yet. */
   WorkingCalendar calendar(String region, StoredCalendar version) {
     return texts.calendar(region, version);
   }
 
-  /** A version that is still to come does not change which days are worked now. */
+  /**
+   * Returns the bank holiday region of the version in force. A future version does not affect
+   * current working days.
+   */
   private static String region(History history, Instant now) {
     return history.on(Civil.dayOf(now)).orElse(history.versions().get(0)).bankHolidays();
   }

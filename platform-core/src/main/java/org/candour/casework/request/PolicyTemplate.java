@@ -3,9 +3,9 @@ package org.candour.casework.request;
 import org.candour.framework.Framework;
 
 /**
- * A framework that a new partnership may begin with.
+ * A framework that a new partnership can start from.
  *
- * @param says for whom it is, in a sentence
- * @param framework as it is before anything of a partnership is filled in
+ * @param says one sentence on whom the template is for
+ * @param framework the framework before any partnership's details are filled in
  */
 public record PolicyTemplate(String id, String name, String says, Framework framework) {}

@@ -14,11 +14,11 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Reads what partnerships publish. A published text of any earlier version of the language loads
- * for ever.
+ * Parses, validates, compares and merges policy texts. A text published in any earlier version of
+ * the policy language must always remain loadable.
  */
 public interface PolicyTexts {
-  /** The frameworks that ship with the product, by partnership id, as text. */
+  /** Returns the bundled framework texts, by partnership id. */
   Map<String, Octets> shipped();
 
   /**
@@ -36,47 +36,47 @@ public interface PolicyTexts {
     throw new IllegalArgumentException("No framework is bundled for " + partnership);
   }
 
-  /** What a new partnership may begin with. */
+  /** Returns the templates for new partnerships. */
   default List<PolicyTemplate> templates() {
     return List.of();
   }
 
-  /** The first version of a new partnership, from this template. */
+  /** Returns a new partnership's first version, generated from a template. */
   default Octets begun(String template, FirstVersion its) {
     throw new IllegalArgumentException("There is no template " + template);
   }
 
-  /** The examples of that template, as those of the partnership. */
+  /** Returns the template's examples, adapted to the partnership. */
   default String begunExamples(String template, FirstVersion its) {
     return "";
   }
 
-  /** The same text as one of a sandbox, in force by this day if not before. */
+  /** Adapts a text to a sandbox, so that it is in force no later than the given day. */
   default Octets ofSandbox(String text, PartnershipId sandbox, LocalDate day) {
     return Octets.utf8(text);
   }
 
-  /** What is wrong with a text, so that nobody can work by it; none where it is sound. */
+  /** Returns the validation errors that make a text unusable. Empty if it is valid. */
   default List<Reason> defects(PartnershipId partnership, String text) {
     return List.of();
   }
 
-  /** The regions whose bank holidays are known, each with its name, by id. */
+  /** Returns the names of the regions whose bank holidays are known, by id. */
   default Map<String, String> regions() {
     return Map.of();
   }
 
   /**
-   * A framework as published.
+   * Parses a published framework.
    *
-   * @throws IllegalArgumentException when it no longer checks: the partnership's writes stop,
-   *     loudly
+   * @throws IllegalArgumentException if it is no longer valid, which makes the partnership's writes
+   *     fail visibly
    */
   Framework framework(Octets text);
 
   /**
-   * Makes on the newest text what somebody changed in the one that they began with, part by part.
-   * Where both changed one part, it has mine and says so.
+   * Performs a three-way merge, section by section. If both sides changed a section, the edited
+   * text wins and a conflict is reported.
    */
   default Merged merge(String base, String newest, String mine) {
     if (newest.equals(base) || newest.equals(mine)) {
@@ -88,9 +88,9 @@ public interface PolicyTexts {
   }
 
   /**
-   * A text with the changes of two people.
+   * The result of a merge.
    *
-   * @param clashes the parts that both had changed
+   * @param clashes the sections that both sides changed
    */
   record Merged(String text, List<Clash> clashes) {
     public Merged {
@@ -99,98 +99,107 @@ public interface PolicyTexts {
   }
 
   /**
-   * A part that two people changed.
+   * A merge conflict.
    *
-   * @param path where it is; empty for the whole text
-   * @param newest what stands there now; empty where it was taken out
-   * @param mine what whoever came second has there
+   * @param path the location of the section; empty for the whole text
+   * @param newest the section's current content; empty if it was removed
+   * @param mine the later writer's content
    */
   record Clash(String path, String newest, String mine) {}
 
   /**
-   * The place of the text that another was made from, as far as it can be told: the one that it
-   * differs least from, and the first of equals.
+   * Returns the index of the most likely base of an edited text: the candidate it differs from
+   * least, or the first on a tie.
    *
-   * @param made for each of the texts, what was made if it was made from that
+   * @param made for each candidate, the edited text assuming that base
    */
   default int nearest(List<String> texts, List<String> made) {
     return texts.size() - 1;
   }
 
   /**
-   * Mine, in which no rule that is new has the number of another rule, and nothing else that is new
-   * the id of something else.
+   * Returns {@code mine} with new rules and other new items renumbered so that no number or id
+   * collides.
    *
-   * @param base what mine was made from
-   * @param newest what it is to be made on
-   * @param published the texts of versions, where a number may be taken too
+   * @param base the text on which {@code mine} is based
+   * @param newest the text into which it will be merged
+   * @param published the published versions, whose numbers are also taken
    */
   default PolicyText numbered(String base, String newest, PolicyText mine, List<String> published) {
     return mine;
   }
 
-  /** What one text says otherwise than another, in sentences. */
+  /** Returns the differences between two texts, as sentences. */
   default List<ChangedSentence> changed(String was, String is) {
     return List.of();
   }
 
-  /** What differs between the examples of two policies, in sentences with their titles. */
+  /**
+   * Returns the differences between the examples of two policies, as sentences with their titles.
+   */
   default List<String> examplesChanged(String was, String is) {
     return List.of();
   }
 
   /**
-   * What one text changes and a later one does not have: how it reads by the one, and by the later.
+   * Returns the changes of a text that a later text lacks, each with its wording in both.
    *
-   * @param base what the first of them changes
+   * @param base the text that the first one amends
    */
   default List<ChangedSentence> undone(String base, String text, String later) {
     return List.of();
   }
 
   /**
-   * What one text changes and a later one has otherwise too: how it read before, and by the later.
+   * Returns the changes of a text that a later text also contains, each with its original and later
+   * wording.
    *
-   * @param base what the first of them changes
+   * @param base the text that the first one amends
    */
   default List<ChangedSentence> kept(String base, String text, String later) {
     return List.of();
   }
 
   /**
-   * Why a policy cannot be published: what is wrong with it, and examples that do not hold.
+   * Returns why a policy cannot be published: validation errors and failing examples.
    *
-   * @param before the text that it changes, which has the names of what is gone
-   * @param since the day from which it is taken to hold while its examples are played
+   * @param before the text that it amends, which supplies the names of removed items
+   * @param since the date from which the policy is treated as in force while its examples run
    */
   default List<Reason> against(
       PartnershipId partnership, PolicyText policy, String before, LocalDate since) {
     return List.of();
   }
 
-  /** A text as it is published: with its number, its day and what has changed. */
+  /**
+   * Returns a text prepared for publication, with its version number, effective date and summary of
+   * changes.
+   */
   default String released(String text, int version, LocalDate from, String summary) {
     return text;
   }
 
   /**
-   * A text that was sent for approval and returned, with what the service wrote into it then as it
-   * is in the version that it changes: nobody of the partnership wrote that.
+   * Resets the fields that the service set on submission to their values in the base version,
+   * because they are not the partnership's edits.
    */
   default String unsent(String text, String base) {
     return text;
   }
 
-  /** Whether two texts are the same, but for what is written into them when they are sent. */
+  /** Returns whether two texts are equal, ignoring the fields set on submission. */
   default boolean same(String one, String other) {
     return one.equals(other);
   }
 
-  /** The examples that are shipped beside a text; empty for every other text. */
+  /** Returns the examples bundled with a text, or an empty string for any other text. */
   default String examples(Octets text) {
     return "";
   }
 
-  /** The working calendar of a bank-holiday region with the partnership's own closure days. */
+  /**
+   * Builds the working calendar from a region's bank holidays and the partnership's own closure
+   * days.
+   */
   WorkingCalendar calendar(String region, StoredCalendar stored);
 }

@@ -11,17 +11,21 @@ import org.candour.casework.store.Store;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * How everything is read: in one transaction, for somebody who holds something there. To do it
- * twice records it once, so that it is done again whatever became of the first.
+ * Executes queries, each in one transaction, for a user with a role in the partnership.
+ *
+ * <p>Access logging is idempotent, so a query is safely retried even if the result of its commit is
+ * unknown.
  */
 public record QueryRunner(Store store, Policies policies, InstantSource clock) {
 
-  /** The instant by which queries go. */
+  /** Returns the current time on the application clock. */
   public Instant now() {
     return Clocks.now(clock);
   }
 
-  /** Where somebody stands, without a word in the record: nobody asked to come in. */
+  /**
+   * Resolves a user's roles without writing to the access log, for use when they made no request.
+   */
   public Optional<Caller> standing(Who who) {
     return store.untilSure(
         tx -> {
@@ -30,12 +34,15 @@ public record QueryRunner(Store store, Policies policies, InstantSource clock) {
         });
   }
 
-  /** Empty when there is no such partnership, or the person holds nothing there. */
+  /** Runs a query. Empty if the partnership does not exist or the user has no role in it. */
   public <T> Optional<T> read(Who who, Function<Request, T> query) {
     return find(who, ReadKind.CASE, query.andThen(Optional::of));
   }
 
-  /** The same of what need not be there. Whoever holds nothing there is recorded as refused it. */
+  /**
+   * Runs a query whose result is optional. A user with no role in the partnership is logged as
+   * refused.
+   */
   public <T> Optional<T> find(Who who, ReadKind what, Function<Request, Optional<T>> query) {
     return find(who, what, Optional.empty(), query);
   }
@@ -60,21 +67,21 @@ public record QueryRunner(Store store, Policies policies, InstantSource clock) {
         });
   }
 
-  /** What is wanted of a case that opened. */
+  /** A query on a case that the caller can access. */
   @FunctionalInterface
   public interface OfCase<T> {
     Optional<T> in(Request request, Request.Opened opened);
   }
 
-  /** How it is recorded that something was shown. */
+  /** Writes the access log entry for a result that was shown. */
   @FunctionalInterface
   public interface Recording<T> {
     void of(Request request, CaseRow row, T shown);
   }
 
   /**
-   * What somebody wants of a case, if it opens for them. Both are recorded: that it was opened, and
-   * that it did not open. What is empty though it opened was not shown, and so is not recorded.
+   * Runs a query on a case if the user has access. Both access and refusal are logged. An empty
+   * result shows nothing, so it is not logged.
    */
   public <T> Optional<T> ofCase(Who who, ReadKind what, String reference, OfCase<T> wanted) {
     return ofCase(
@@ -85,7 +92,7 @@ public record QueryRunner(Store store, Policies policies, InstantSource clock) {
         (request, row, shown) -> request.readings().opened(request.caller(), what, row.id()));
   }
 
-  /** The same, recorded in another way. */
+  /** Runs a query on a case with custom access logging. */
   public <T> Optional<T> ofCase(
       Who who, ReadKind what, String reference, OfCase<T> wanted, Recording<T> recording) {
     return find(

@@ -15,27 +15,26 @@ import org.candour.casework.store.Store;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The one place where it is recorded who opened a case, or what is of the partnership and of no one
- * case, and where that is read. It is written in the transaction of the reading itself: what cannot
- * be recorded is not shown.
+ * Writes and reads the access log, for cases and for partnership-wide data.
  *
- * <p>Opening the same again within a minute, by the clock, is one row.
+ * <p>An entry is written in the same transaction as the read, so nothing is shown unless it is
+ * logged. Identical accesses within the same clock minute share one row.
  */
 public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
   private static final int LONGEST_CAPACITY = 400;
   private static final int LONGEST_PART = 200;
   private static final String NOBODY_KNOWN = "Somebody who holds nothing here";
 
-  /** Somebody opened this of a case. */
+  /** Logs an access to a case. */
   public void opened(Caller caller, ReadKind what, String caseId) {
     write(
         caller.who(), what, Optional.of(caseId), "", String.join(", ", caller.capacities()), false);
   }
 
   /**
-   * Somebody opened a paper of a case, or asked for one that is not for them.
+   * Logs an access to a case's paper, or its refusal.
    *
-   * @param paper what the framework calls it
+   * @param paper the paper's name in the framework
    */
   public void paper(Caller caller, String paper, boolean refused, String caseId) {
     String capacity = String.join(", ", caller.capacities());
@@ -53,7 +52,7 @@ public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
     write(caller.who(), ReadKind.SUBJECT_ACCESS, Optional.of(subject), stage, capacity, false);
   }
 
-  /** Somebody opened a file that the entry at this place of a case attached. */
+  /** Logs an access to the file attached by the entry with the given sequence number. */
   public void file(Caller caller, long place, String caseId) {
     String capacity = String.join(", ", caller.capacities());
     String part = "in entry " + place;
@@ -61,13 +60,14 @@ public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
   }
 
   /**
-   * Somebody compared partnerships, of which this is one: every case of a period went into that.
+   * Logs a comparison of partnerships that included this one, which draws on every case in a
+   * period.
    */
   public void compared(Caller caller) {
     opened(caller, ReadKind.COMPARISON, Ids.ofPartnership(p));
   }
 
-  /** Somebody read what was refused in the partnership. */
+  /** Logs an access to the partnership's list of refusals. */
   public void refusals(Caller caller) {
     write(
         caller.who(),
@@ -78,7 +78,7 @@ public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
         false);
   }
 
-  /** Somebody opened the partnership's journal, which has this id. */
+  /** Logs an access to the partnership's own journal, which has the given id. */
   public void people(Caller caller, String journal) {
     write(
         caller.who(),
@@ -89,13 +89,15 @@ public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
         false);
   }
 
-  /** Somebody who holds something here asked for this of a case, which does not open for them. */
+  /** Logs that a member of the partnership was refused access to a case. */
   public void refused(Caller caller, ReadKind what, String caseId) {
     write(
         caller.who(), what, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
   }
 
-  /** Somebody who holds nothing here asked for this: of a case, if it was one that there is. */
+  /**
+   * Logs that a user with no role in the partnership was refused, against the case if it exists.
+   */
   void refused(Who who, ReadKind what, Optional<String> caseId) {
     write(who, what, caseId.or(() -> Optional.of(Ids.ofPartnership(p))), "", "", true);
   }
@@ -133,7 +135,7 @@ public record Readings(PartnershipId p, Store.Tx tx, Instant now) {
         : text.substring(0, text.offsetByCodePoints(0, longest));
   }
 
-  /** Page {@code number} (from 1) of who opened a case, the newest first. */
+  /** Returns page {@code number} (from 1) of a case's access log, newest first. */
   public Lists.Page<Lists.ReadingRow> of(String caseId, int number, Map<String, String> names) {
     List<Lists.ReadingRow> rows =
         tx.requests().reads(p, caseId, number).stream()

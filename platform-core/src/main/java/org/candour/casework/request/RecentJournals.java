@@ -15,11 +15,11 @@ import org.candour.journal.Subject;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The journals of cases that were read lately. An entry stays as it was written, so what was read
- * up to a hash of the chain is still so, and only newer entries are read.
+ * An LRU cache of case journals. Entries are immutable, so a journal cached up to a chain hash
+ * stays valid and only newer entries need to be read.
  *
- * <p>They are kept sealed. Personal values are read again each time, so that none is left in memory
- * once it is erased, here or on another node.
+ * <p>It holds commitments only. Personal values are reloaded each time, so none stays in memory
+ * after an erasure on any node.
  */
 final class RecentJournals {
   private static final int MOST = 1_000;
@@ -35,7 +35,7 @@ final class RecentJournals {
         }
       };
 
-  /** The sealed journal that a case had when this row was read, or a longer one. */
+  /** Returns a case's journal, without personal values, at least as recent as the given row. */
   PartnershipData.Journal sealed(PartnershipId p, CaseRow row, Store.Journals journals) {
     List<String> key = List.of(p.value(), row.id());
     Optional<PartnershipData.Journal> before = kept(key);
@@ -52,8 +52,8 @@ final class RecentJournals {
   }
 
   /**
-   * These were just appended, so that whoever comes next need not ask for them. If that is undone,
-   * no row of the case ever has their hash, and the journal is read anew.
+   * Adds newly appended entries, saving the next reader a query. If the transaction rolls back, no
+   * case row will match their hash and the journal is reloaded.
    */
   void appended(PartnershipId p, String caseId, List<StoredEntry> more) {
     List<String> key = List.of(p.value(), caseId);
@@ -62,7 +62,10 @@ final class RecentJournals {
         .ifPresent(known -> keep(key, with(known, caseId, more)));
   }
 
-  /** Empty where the journal did not grow from this one, as when its last entry was undone. */
+  /**
+   * Extends a cached journal. Empty if the stored journal does not continue it, for example after a
+   * rollback.
+   */
   private static Optional<PartnershipData.Journal> grown(
       PartnershipId p, String caseId, PartnershipData.Journal known, Store.Journals journals) {
     List<StoredEntry> more = journals.after(p, caseId, known.entries().size());

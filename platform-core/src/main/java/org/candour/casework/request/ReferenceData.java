@@ -12,14 +12,14 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.WorkingCalendar;
 
 /**
- * What is the same for every case of a partnership.
+ * The data shared by all cases of a partnership.
  *
- * @param newest how far each part had come when it was read
- * @param region whose bank holidays hold on the day it was read for
- * @param names everybody known there, by the id of the person
- * @param reached who has a work email address
- * @param reaches how those are reached of whom more is known than a name
- * @param callbacks the programs that are told when a case changes
+ * @param newest the version of each part when it was read
+ * @param region the region whose bank holidays apply on the day it was read for
+ * @param names the names of everyone known to the partnership, by person id
+ * @param reached the people who have a work email address
+ * @param reaches the contact details of those with a telephone number or cover
+ * @param callbacks the registered webhooks
  */
 record ReferenceData(
     Store.Partnerships.Newest newest,

@@ -18,8 +18,10 @@ import org.candour.casework.store.StoredEntry;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Records refusals, each as a link of its partnership's own chain. Those that come at once are
- * written together by whoever is first, so that a crowd of them waits no longer than one.
+ * Appends refusals to each partnership's hash chain of refusals.
+ *
+ * <p>Uses group commit: the first thread writes all waiting refusals together, so a burst takes no
+ * longer than one.
  */
 final class RefusalChain {
   private static final Logger LOG = Logger.getLogger(RefusalChain.class.getName());
@@ -33,7 +35,7 @@ final class RefusalChain {
     this.clock = clock;
   }
 
-  /** A refusal that is not written yet. Two that say the same are two. */
+  /** A queued refusal. Compared by identity, so that equal refusals are each written. */
   private static final class Waiting {
     private final RefusalRow refusal;
 
@@ -42,7 +44,10 @@ final class RefusalChain {
     }
   }
 
-  /** Returns once it is written. What cannot be written is logged, and the refusal still stands. */
+  /**
+   * Blocks until the refusal is written. A write failure is logged, and the command is still
+   * refused.
+   */
   void add(PartnershipId p, RefusalRow refusal) {
     Queue<Waiting> line = lines.computeIfAbsent(p, its -> new ConcurrentLinkedQueue<>());
     Waiting mine = new Waiting(refusal);
@@ -62,7 +67,7 @@ final class RefusalChain {
   }
 
   private void write(PartnershipId p, List<RefusalRow> refusals) {
-    store.untilDone(tx -> append(p, refusals, tx)); // another node may be first
+    store.untilDone(tx -> append(p, refusals, tx)); // retried if another node appends first
   }
 
   private List<StoredEntry> append(PartnershipId p, List<RefusalRow> refusals, Store.Tx tx) {

@@ -17,9 +17,10 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * One request of somebody who holds something in a partnership, in one transaction. It is the only
- * way to a case, for reading and for writing: whoever asks for one that does not open for them
- * finds nothing, just as if there were no such case.
+ * The context of one request by a user with a role in a partnership, within one transaction.
+ *
+ * <p>All reads and writes of a case go through it. A case that the caller has no access to is
+ * indistinguishable from one that does not exist.
  */
 public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant now) {
 
@@ -31,12 +32,12 @@ public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant 
     return caller.who().person();
   }
 
-  /** What was read in it is recorded by this. */
+  /** Returns the access log that records the reads of this request. */
   public Readings readings() {
     return new Readings(partnership(), tx, now);
   }
 
-  /** What a body is called today. */
+  /** Returns the current name of a body, or its id if the framework in force does not define it. */
   public String bodyName(String body) {
     return data.history()
         .on(Civil.dayOf(now))
@@ -45,7 +46,7 @@ public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant 
         .orElse(body);
   }
 
-  /** A case that opened, as it stands. */
+  /** A case that the caller has access to, in its current state. */
   public record Opened(
       CaseRow row,
       PartnershipData.Journal journal,
@@ -54,7 +55,9 @@ public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant 
       AccessGrounds opening,
       List<Access.Declaration> undeclared) {
 
-    /** What stands against doing anything in it. */
+    /**
+     * Returns the reasons that block any action in the case: one for each outstanding declaration.
+     */
     public List<Reason> against() {
       return undeclared.stream()
           .map(
@@ -88,7 +91,7 @@ public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant 
         : Optional.empty();
   }
 
-  /** Whether the case of this id opens. */
+  /** Returns whether the caller has access to the case. */
   public boolean opens(String caseId) {
     PartnershipData.Loaded file = data.caseFile(caseId, now);
     return Engine.opens(file.caseFile(), file.assessment(), person()).open();
@@ -101,7 +104,7 @@ public record Request(Caller caller, PartnershipData data, Store.Tx tx, Instant 
         && Engine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
   }
 
-  /** Whether they have a conflict of interest in the case of this id. */
+  /** Returns whether the caller has a conflict of interest in the case. */
   public boolean kept(String caseId) {
     PartnershipData.Loaded file = data.caseFile(caseId, now);
     return Engine.access(file.caseFile()).excluded().containsKey(person());

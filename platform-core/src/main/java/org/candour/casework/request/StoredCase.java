@@ -2,5 +2,5 @@ package org.candour.casework.request;
 
 import org.candour.engine.progress.CaseFile;
 
-/** A case as the engine is given it, for whoever reads across cases. */
+/** A case's reference with its engine input, for queries that span several cases. */
 public record StoredCase(String reference, CaseFile caseFile) {}

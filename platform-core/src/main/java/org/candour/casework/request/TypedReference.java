@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The reference of a case as people write it: in small letters, with the word "case" before it,
- * with blanks or any kind of hyphen between its parts, or only the year and the number.
+ * Normalises a case reference entered by a user. Accepts lower case, a leading "case", spaces or
+ * any kind of hyphen between the parts, or just the year and number.
  *
- * @param beginnings what this partnership's references begin with, as they are stored
+ * @param beginnings the partnership's reference prefixes, as stored
  */
 record TypedReference(Collection<String> beginnings) {
   private static final Pattern BETWEEN = Pattern.compile("[\\s\\p{Z}\\p{Pd}\\u2212/]+");
@@ -19,7 +19,9 @@ record TypedReference(Collection<String> beginnings) {
 
   private static final Pattern WHOLE = Pattern.compile(".+-\\d{4}-\\d{4,}");
 
-  /** As it would be stored; a beginning of a reference comes to the beginning of one. */
+  /**
+   * Converts the input to the stored form. A partial reference becomes a prefix of the stored form.
+   */
   String meant(String typed) {
     String plain = AROUND.matcher(joined(typed)).replaceAll("");
     for (String beginning : beginnings) {
@@ -31,11 +33,14 @@ record TypedReference(Collection<String> beginnings) {
     if (NUMBER.matcher(plain).matches() && !beginnings.isEmpty()) {
       return beginnings.iterator().next() + numbered(plain);
     }
-    // what has neither letter nor digit means no case, and not every one
+    // Input without letters or digits must match no case; an empty prefix would match them all.
     return plain.isEmpty() ? typed.strip() : plain;
   }
 
-  /** Whether this can only be meant as a reference: it ends in a year and a number. */
+  /**
+   * Returns whether the input is unambiguously a reference, that is, it ends in a year and a
+   * number.
+   */
   boolean isOne(String typed) {
     return WHOLE.matcher(meant(typed)).matches();
   }
@@ -45,7 +50,7 @@ record TypedReference(Collection<String> beginnings) {
     return BETWEEN.matcher(plain).replaceAll("-").toUpperCase(Locale.ROOT);
   }
 
-  /** MK-2026-7 and MK20260007 are MK-2026-0007. */
+  /** Pads the number to four digits: MK-2026-7 and MK20260007 both become MK-2026-0007. */
   private static String numbered(String rest) {
     Matcher number = NUMBER.matcher(rest);
     return number.matches()

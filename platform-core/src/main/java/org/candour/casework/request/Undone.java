@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.store.RefusalRow;
 
-/** Ends a transaction without writing anything, and carries the answer out of it. */
+/** Rolls back the transaction and carries the outcome out to the caller. */
 public final class Undone extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final transient Optional<Outcome<?>> outcome;
@@ -20,12 +20,12 @@ public final class Undone extends RuntimeException {
     this.about = about;
   }
 
-  /** The same of this case or meeting, as {@link RefusalRow#about} names it. */
+  /** Returns a copy linked to a case or meeting, in the format of {@link RefusalRow#about}. */
   Undone about(Optional<String> subject) {
     return new Undone(as(), subject);
   }
 
-  /** What it was about, where that opened for whoever asked. */
+  /** Returns the case or meeting concerned, if the caller has access to it. */
   Optional<String> about() {
     return about;
   }

@@ -1,6 +1,6 @@
 /**
- * One request: who asks, in which transaction, on what they know and on what terms; and how it is
- * carried out.
+ * The context of one request (the caller, transaction, partnership data and command options), and
+ * the runners that execute commands and queries.
  */
 @NullMarked
 package org.candour.casework.request;

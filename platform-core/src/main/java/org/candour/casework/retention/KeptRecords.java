@@ -40,9 +40,12 @@ import org.candour.pathway.Retention;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** Reads how it stands with keeping cases, meetings and people, and what erasing one would take. */
+/**
+ * Reads the retention status of cases, meetings and people, and works out what erasing one would
+ * involve.
+ */
 record KeptRecords(Request request) {
-  /** The reason of such an erasure, which nobody has to type. */
+  /** The fixed reason recorded for an erasure at the end of the retention period. */
   private static final Map<String, Value> PAST =
       Map.of(OfRecord.REASON, new Value.Text("It was past the time for which it is kept."));
 
@@ -62,7 +65,7 @@ record KeptRecords(Request request) {
     return RetentionStanding.of(opened.journal().entries(), opened.assessment(), retention());
   }
 
-  /** The entries of a meeting; empty where there is none. */
+  /** Returns the journal entries of a meeting, or empty if there is no such meeting. */
   Optional<List<Entry>> entries(RecordOf.Meeting of) {
     return Optional.ofNullable(MeetingRecords.in(journal(of.body())).get(of.meeting()));
   }
@@ -84,7 +87,7 @@ record KeptRecords(Request request) {
     return Row.of(of, "What is known of " + name, its);
   }
 
-  /** A body that is no more goes by its last name. */
+  /** Builds a meeting's title. A body that no longer exists is shown under its last name. */
   private String title(String body, RetentionStanding its) {
     String name =
         request.data().history().versions().stream()
@@ -96,7 +99,7 @@ record KeptRecords(Request request) {
     return name + its.ended().map(day -> ", " + Civil.words(day)).orElse("");
   }
 
-  /** What is written when a record is erased. */
+  /** Returns the events to append when a record is erased. */
   static List<Happening> erasure(RetentionStanding its) {
     RetentionEnded ended = new RetentionEnded(its.meeting(), its.person());
     return its.personal().isEmpty()
@@ -105,13 +108,15 @@ record KeptRecords(Request request) {
   }
 
   /**
-   * What sent minutes note about a case.
+   * The notes about a case in a meeting's sent minutes.
    *
-   * @param held why the meeting keeps them
+   * @param held the reason they cannot be erased, if the meeting is on hold
    */
   record Notes(String body, ValuesErased erasure, Optional<Reason> held) {}
 
-  /** Meeting by meeting, in the order in which journals are written in. */
+  /**
+   * Returns the notes about a case for each meeting, in the order in which journals are written to.
+   */
   List<Notes> notes(CaseRow row) {
     return request.tx().meetings().ofCase(request.partnership(), row.id()).stream()
         .map(MeetingOfCase::item)
@@ -157,7 +162,7 @@ record KeptRecords(Request request) {
         : Optional.of(new Notes(of.body(), new ValuesErased(values, PAST), held));
   }
 
-  /** The parts of minutes that are being written, but for those about cases. */
+  /** Returns the sections of the draft minutes, except those about cases. */
   List<String> drafts(RecordOf.Meeting of, List<Entry> entries) {
     Set<String> items = MeetingRecords.items(entries);
     return request.tx().minutes().of(request.partnership(), of.body(), of.meeting()).stream()
@@ -224,7 +229,10 @@ record KeptRecords(Request request) {
   private RetentionView view(
       Row row, RetentionStanding its, int notes, ErasureImpact impact, List<Reason> against) {
     int files = count(its, AttachedFile.HASH);
-    int answers = its.personal().size() - 2 * files + notes; // a file has a name and a hash
+    int answers =
+        its.personal().size()
+            - 2 * files
+            + notes; // each file has two personal values: name and hash
     return new RetentionView(
         row, its.hold().map(this::hold), answers, files, Optional.of(impact), against);
   }

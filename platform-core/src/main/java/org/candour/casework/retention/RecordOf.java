@@ -4,12 +4,12 @@ import java.util.Optional;
 import org.candour.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
-/** A record that is kept for a time: a case, a meeting, or what is known of a person. */
+/** Identifies a record with a retention period: a case, a meeting or a person's details. */
 public sealed interface RecordOf {
-  /** As a command names what it is about. */
+  /** Returns the identifier that commands use for this record. */
   String subject();
 
-  /** A case, by its reference. */
+  /** A case, identified by its reference. */
   record Case(String reference) implements RecordOf {
     @Override
     public String subject() {
@@ -17,9 +17,9 @@ public sealed interface RecordOf {
     }
   }
 
-  /** What the partnership's own journal knows of one of its people. */
+  /** The details of a person in the partnership's own journal. */
   record Person(PersonId person) implements RecordOf {
-    /** Empty where nobody can be called so. */
+    /** Parses a person id. Returns empty if it is not a valid id. */
     public static Optional<RecordOf> called(@Nullable String id) {
       return PersonId.of(id).map(Person::new);
     }
@@ -30,7 +30,6 @@ public sealed interface RecordOf {
     }
   }
 
-  /** A meeting of a body. */
   record Meeting(String body, String meeting) implements RecordOf {
     @Override
     public String subject() {

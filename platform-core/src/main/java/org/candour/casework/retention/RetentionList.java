@@ -21,9 +21,12 @@ import org.candour.pathway.Retention;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Finds what is past its time or on hold, among the cases that open for whoever asks. */
+/**
+ * Finds the records that have expired or are on hold. Includes only cases that the caller has
+ * access to.
+ */
 record RetentionList(KeptRecords records) {
-  /** So many are listed; the others come as these are erased. */
+  /** The maximum number of expired records listed. The rest appear as these are erased. */
   private static final int MOST = 100;
 
   private Request request() {
@@ -60,7 +63,7 @@ record RetentionList(KeptRecords records) {
         Stream.concat(retention.cases().stream(), retention.withoutReview().stream())
             .map(Retention.KeptFor::months)
             .min(Comparator.naturalOrder())
-            // a month more, since months end on different days
+            // Allow an extra month, because months differ in length.
             .map(months -> Civil.endOf(records.today().minusMonths(months - 1L)))
             .map(before -> request().tx().cases().ended(request().partnership(), to, before))
             .orElse(List.of())
@@ -80,7 +83,10 @@ record RetentionList(KeptRecords records) {
     return past;
   }
 
-  /** No case ends before it was received, or is kept for less than its newest review asks. */
+  /**
+   * A cheap pre-filter: a case cannot end before it was received, and is retained for at least as
+   * long as its latest review requires.
+   */
   private boolean mayBePast(CaseRow row) {
     boolean reviewed =
         !row.status().equals(JournalWriter.MISTAKE) && !row.kind().equals(JournalWriter.NO_REVIEW);
@@ -108,7 +114,10 @@ record RetentionList(KeptRecords records) {
     }
   }
 
-  /** A meeting with nothing personal of its own leaves nobody anything to do. */
+  /**
+   * Collects a body's held and expired meetings. An expired meeting without personal data is
+   * skipped, as there is nothing to erase.
+   */
   private void meetings(String body, List<Row> past, List<Row> held) {
     MeetingRecords.in(records.journal(body))
         .forEach(

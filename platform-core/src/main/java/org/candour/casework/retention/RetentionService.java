@@ -23,16 +23,19 @@ import org.candour.journal.Happening;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** How long records are kept. It is the business unit's: for others there is nothing to see. */
+/**
+ * Manages record retention: listing, holds and erasure. Only the business unit has access; other
+ * callers get empty results.
+ */
 public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
-  /** What is past its time, and what is on hold. */
+  /** Lists the records that have expired or are on hold. */
   public Optional<RetentionView.Listed> list(Who who) {
     return queries.find(
         who, ReadKind.CASE, request -> records(request).map(its -> new RetentionList(its).all()));
   }
 
-  /** One record. Of a case the reading is recorded. */
+  /** Returns the retention status of one record. Viewing a case is recorded in the access log. */
   public Optional<RetentionView> view(Who who, RecordOf of) {
     if (of instanceof RecordOf.Meeting meeting) {
       return queries.find(
@@ -53,7 +56,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     return request.caller().runs() ? Optional.of(new KeptRecords(request)) : Optional.empty();
   }
 
-  /** Puts a record on hold, lifts that, or erases it. */
+  /** Places a hold on a record, lifts the hold or erases the record. */
   public Outcome<RetentionView> on(Who who, RecordOf of, Command.OnRetention command, Terms terms) {
     return runner.write(
         who,

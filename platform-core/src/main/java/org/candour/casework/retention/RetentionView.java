@@ -31,13 +31,13 @@ public record RetentionView(
   }
 
   /**
-   * A record in a list. It holds nothing personal of a case.
+   * A record in a list. Contains no personal data from a case.
    *
-   * @param title what it is called: by its reference, by its body and day, or their name
-   * @param until the last day on which it is kept
-   * @param counted how that is counted, or why there is none
-   * @param held since when it is on hold
-   * @param erased when it was erased
+   * @param title the case reference, the meeting's body and date, or the person's name
+   * @param until the last day of the retention period
+   * @param counted how that date was calculated, or why there is none
+   * @param held the date of the hold
+   * @param erased the date of erasure
    */
   public record Row(
       RecordOf of,
@@ -60,16 +60,16 @@ public record RetentionView(
     }
   }
 
-  /** Who put a record on hold, and why. */
+  /** The user who placed a hold, and the reason. */
   public record Hold(String by, String reason) {}
 
   /**
-   * What the business unit has to see to.
+   * The records that need the business unit's attention.
    *
-   * @param set whether the policy says how long anything is kept
-   * @param past what is past its time and not on hold, the longest past first
-   * @param more whether there is more of that than is listed
-   * @param held all that is on hold, past its time or not
+   * @param set whether the policy sets any retention period
+   * @param past expired records that are not on hold, earliest expiry first
+   * @param more whether there are more expired records than are listed
+   * @param held all records on hold, expired or not
    */
   public record Listed(boolean set, List<Row> past, boolean more, List<Row> held) {
     public Listed {

@@ -1,6 +1,6 @@
 /**
- * What is past its time, holds, and the erasure of a whole record. Imports cases, meetings and
- * request.
+ * Application services for data retention: expired records, holds and the erasure of a whole
+ * record. Depends on the case and meeting services and the request context.
  */
 @NullMarked
 package org.candour.casework.retention;

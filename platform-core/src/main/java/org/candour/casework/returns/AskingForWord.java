@@ -19,7 +19,10 @@ import org.candour.proof.Octets;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** A manager of the agency agrees to a return before it goes, or hands it back. */
+/**
+ * Handles approval of a return: a manager at the agency approves it before submission, or hands it
+ * back.
+ */
 record AskingForWord(Change change, Request.Opened opened, ReturnAt at) {
 
   private ReturnOf its() {
@@ -30,7 +33,10 @@ record AskingForWord(Change change, Request.Opened opened, ReturnAt at) {
     return change.tx().halfReturns().word(change.partnership(), its());
   }
 
-  /** Who wrote what this person was asked to agree to; empty where they were not asked. */
+  /**
+   * Returns the author of the return that the caller was asked to approve, or empty if the caller
+   * was not asked.
+   */
   Optional<PersonId> writer() {
     return word()
         .filter(row -> row.handedBack().isEmpty() && row.manager().equals(change.person()))
@@ -89,7 +95,7 @@ record AskingForWord(Change change, Request.Opened opened, ReturnAt at) {
     change.tx().halfReturns().putWord(change.partnership(), row);
   }
 
-  /** By the mail that says what is theirs: what is asked of the agency is now for this person. */
+  /** Sends the task assignment email, because the agency's task has passed to this person. */
   private void tell(PersonId person) {
     AskedNow.in(opened.assessment()).stream()
         .filter(asked -> asked.review().equals(at.review()) && asked.step().equals(at.step()))

@@ -7,7 +7,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
 
-/** The others who answer for an agency, and for whom the case opens. */
+/** Finds the other people who represent an agency and have access to the case. */
 record Colleagues(Request request, Request.Opened opened) {
   List<PersonId> of(String agency) {
     Authority authority =

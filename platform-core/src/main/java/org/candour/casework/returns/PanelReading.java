@@ -15,15 +15,18 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
 
-/** Whether a body that decides in a review has read what an agency sent, by who opened what. */
+/**
+ * Uses the access log to determine whether a body that decides in a review has read an agency's
+ * return.
+ */
 record PanelReading(Request request, Request.Opened opened, String review) {
-  /** Where answers are read. */
+  /** The kinds of read that reveal a return's answers. */
   private static final Set<ReadKind> ANSWERS =
       Set.of(ReadKind.PAPER, ReadKind.HISTORY, ReadKind.JOURNAL, ReadKind.EXPORT, ReadKind.FILE);
 
-  /** When a member who is of another agency first read it. */
+  /** Returns when a member from another agency first read the return. */
   Optional<Instant> since(Instant sent, String agency) {
-    // the same again within a minute is kept once, by the first time
+    // Repeated reads within a minute are logged once, with the time of the first.
     Instant from = sent.truncatedTo(ChronoUnit.MINUTES);
     return Stream.iterate(1, page -> page + 1)
         .map(page -> request.tx().requests().reads(request.partnership(), opened.row().id(), page))

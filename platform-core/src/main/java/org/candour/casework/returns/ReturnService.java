@@ -19,10 +19,13 @@ import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.mail.OutboxRow;
 import org.candour.casework.store.returns.WordRow;
 
-/** What agencies answer. Until it is sent a return is there for the people of its agency alone. */
+/**
+ * Reads and writes agency returns. Until it is submitted, a return is visible only to people at
+ * that agency.
+ */
 public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
-  /** A return, for the people of its agency. The reading of the case is recorded. */
+  /** Returns a return for a user at its agency, and records the read in the case's access log. */
   public Optional<ReturnView> view(Who who, ReturnAt at) {
     return queries.ofCase(
         who,
@@ -31,7 +34,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         (request, opened) -> new ReturnViews(request, opened).of(at));
   }
 
-  /** For which agency somebody answers in a step; empty for those who answer for none there. */
+  /** Returns the agency that the caller represents in a step, or empty if there is none. */
   public Optional<String> agency(Who who, String reference, String review, String step) {
     return queries
         .read(
@@ -45,8 +48,8 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * When something that a case asks of an agency was last told by mail, by its code; for the
-   * business unit, which sees what did not go out.
+   * Returns when each of the case's agency requests was last emailed, keyed by request code. The
+   * business unit uses it to see what has not been sent; it is empty for other callers.
    */
   public Map<String, Instant> told(Who who, String reference) {
     return queries
@@ -68,7 +71,10 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
                 OutboxRow::about, OutboxRow::putAt, BinaryOperator.maxBy(naturalOrder())));
   }
 
-  /** What waits for the word of this person, and what they wrote that waits for another's. */
+  /**
+   * Lists the returns awaiting the caller's approval, and those the caller wrote and passed on for
+   * approval.
+   */
   public List<WaitingWord> words(Who who) {
     return queries
         .read(
@@ -106,7 +112,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
                     manager || back));
   }
 
-  /** Saves, sends or takes back a return. */
+  /** Saves, submits or withdraws a return. */
   public Outcome<ReturnAt> on(Who who, String reference, Command.OnReturn command, Terms terms) {
     ReturnAt at = at(reference, command);
     return runner.write(

@@ -15,15 +15,15 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * A return as the people of its agency see it.
+ * A return as shown to people at its agency.
  *
- * @param standing the step, with what this agency owes in it
- * @param asks the questions that are put in this case
- * @param words what the business unit adds to them
- * @param saved what is saved and not sent
- * @param sent what was sent, as long as it is not taken back
- * @param word who was asked to agree to it, where somebody has to
- * @param colleagues who can be asked; none where nobody has to
+ * @param standing the status of the step, limited to what this agency owes
+ * @param asks the questions that apply in this case
+ * @param words the business unit's accompanying message
+ * @param saved the draft answers, not yet submitted
+ * @param sent the submission, unless it has been withdrawn
+ * @param word the approval request, if there is one
+ * @param colleagues the possible approvers; empty if no approval is required
  */
 public record ReturnView(
     CaseView inCase,
@@ -42,7 +42,7 @@ public record ReturnView(
     saved = List.copyOf(saved);
   }
 
-  /** A return to which nobody else has to agree. */
+  /** Creates a view of a return that needs no approval. */
   public ReturnView(
       CaseView inCase,
       ReturnAt at,
@@ -55,15 +55,15 @@ public record ReturnView(
     this(inCase, at, agencyName, standing, asks, words, saved, sent, Optional.empty(), List.of());
   }
 
-  /** Somebody who can agree to it. */
+  /** A possible approver. */
   public record Colleague(PersonId person, String name) {}
 
   /**
-   * A manager of the agency was asked to agree.
+   * A request for approval by a manager at the agency.
    *
-   * @param theirs whether whoever looks was asked
-   * @param answer how the agency is to answer
-   * @param handedBack what the manager said when they handed it back; empty while it waits
+   * @param theirs whether the viewer is the approver
+   * @param answer the response that the agency proposes to give
+   * @param handedBack the manager's reason for handing it back; empty while approval is pending
    */
   public record Word(
       String writer,
@@ -74,25 +74,25 @@ public record ReturnView(
       Optional<String> handedBack) {}
 
   /**
-   * An answer that is saved.
+   * A saved draft answer.
    *
-   * @param by who wrote it last
-   * @param number how often it has been written
+   * @param by the user who last changed it
+   * @param number its version number, incremented on each save
    */
   public record Saved(String field, Value value, String by, Instant at, int number) {
-    /** Whether there is an answer, and not one that was taken out again. */
+    /** Returns whether the answer has a value, as opposed to having been cleared. */
     public boolean says() {
       return !(value instanceof Value.Text text && text.text().isBlank());
     }
   }
 
   /**
-   * What was sent.
+   * A submitted return.
    *
-   * @param place its entry
-   * @param answer how the agency answered, in words
-   * @param read when the body that decides read it first; empty: it has not, and it may be taken
-   *     back
+   * @param place the sequence number of its entry
+   * @param answer the agency's response, as text
+   * @param read when the deciding body first read it; while empty, the return can still be
+   *     withdrawn
    */
   public record Sent(long place, String by, When when, String answer, Optional<Instant> read) {}
 
@@ -110,17 +110,17 @@ public record ReturnView(
         .orElse(List.of());
   }
 
-  /** The duty that it answers. */
+  /** Returns the obligation that this return fulfils. */
   public Step.Obligation duty() {
     return (Step.Obligation) standing.step();
   }
 
-  /** The answers that are saved, by question. */
+  /** Returns the draft answers, keyed by question. */
   public Map<String, Value> answers() {
     return saved.stream().filter(Saved::says).collect(Collectors.toMap(Saved::field, Saved::value));
   }
 
-  /** How often each answer has been written. */
+  /** Returns the version number of each draft answer, for optimistic locking. */
   public Map<String, Integer> seen() {
     return saved.stream().collect(Collectors.toMap(Saved::field, Saved::number));
   }

@@ -18,10 +18,13 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.proof.Octets;
 
-/** Finds returns for those of their agency; for everybody else there are none. */
+/** Builds return views for people at the agency concerned. Other callers get empty results. */
 record ReturnViews(Request request, Request.Opened opened) {
 
-  /** Whether they speak for this agency, and neither run the partnership nor scrutinise it. */
+  /**
+   * Returns whether the caller represents this agency, is neither in the business unit nor a
+   * scrutineer, and has no outstanding declarations.
+   */
   private boolean speaksFor(String agency) {
     return request.caller().agencies().contains(agency)
         && !request.caller().runs()
@@ -29,7 +32,7 @@ record ReturnViews(Request request, Request.Opened opened) {
         && opened.undeclared().isEmpty();
   }
 
-  /** The step as it stands, where this agency is asked in it. */
+  /** Returns the status of the step, if it requires a return from this agency. */
   Optional<StepStanding> standing(ReturnAt at) {
     return speaksFor(at.agency())
         ? step(at.review(), at.step())
@@ -48,7 +51,10 @@ record ReturnViews(Request request, Request.Opened opened) {
         .filter(its -> its.state() == State.OPEN || its.state() == State.MET);
   }
 
-  /** The agency of theirs that is asked in a step: one that has not answered before the others. */
+  /**
+   * Returns the caller's agency that owes a return in a step, preferring one that has not yet
+   * answered.
+   */
   Optional<String> agency(String reference, String review, String step) {
     List<String> theirs =
         request.caller().agencies().stream()
@@ -137,7 +143,7 @@ record ReturnViews(Request request, Request.Opened opened) {
     return names.getOrDefault(person, person);
   }
 
-  /** What the agency sent, as long as it stands and the step is not to be taken anew. */
+  /** Returns the agency's submission, unless it was withdrawn or the step has to be repeated. */
   Optional<KnownEntry> entry(ReturnAt at) {
     boolean answered =
         step(at.review(), at.step())

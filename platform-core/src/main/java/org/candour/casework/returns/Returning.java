@@ -25,7 +25,7 @@ import org.candour.proof.Octets;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** Writes a return, sends it and takes it back, each within one transaction. */
+/** Saves, submits or withdraws a return within one transaction. */
 record Returning(Change change, Request.Opened opened, ReturnAt at) {
 
   static Returning of(Change change, ReturnAt at) {
@@ -71,7 +71,10 @@ record Returning(Change change, Request.Opened opened, ReturnAt at) {
     }
   }
 
-  /** Answer by answer: what a colleague wrote meanwhile is never written over unseen. */
+  /**
+   * Saves with optimistic locking on each answer, so that a colleague's concurrent edit is never
+   * overwritten unseen.
+   */
   private void save(Command.SaveReturn it, StepStanding standing) {
     Map<String, Field> asked =
         standing.step().asks().stream()
@@ -94,7 +97,7 @@ record Returning(Change change, Request.Opened opened, ReturnAt at) {
             });
   }
 
-  /** How often each answer that is saved has been written. */
+  /** Returns the version number of each draft answer. */
   private Map<String, Integer> numbers() {
     return views().saved(at).stream()
         .collect(Collectors.toMap(HalfAnswerRow::field, HalfAnswerRow::number));
@@ -124,8 +127,8 @@ record Returning(Change change, Request.Opened opened, ReturnAt at) {
   }
 
   /**
-   * What was saved is in the record now, and nowhere else. An answer that says it all leaves what
-   * colleagues had begun to write.
+   * Appends the return to the journal and deletes the draft. A response that is complete in itself
+   * leaves colleagues' draft answers in place, unless the step requires approval.
    */
   private void send(Command.SendReturn it, Step.Obligation duty) {
     boolean saysItAll = it.answer().filter(duty::saysItAll).isPresent();
@@ -149,14 +152,20 @@ record Returning(Change change, Request.Opened opened, ReturnAt at) {
     }
   }
 
-  /** Nobody sends, or has sent, what a colleague has changed since they read it. */
+  /**
+   * Rolls back if a colleague has changed the draft since the user read it, so that unseen changes
+   * are never submitted or passed on for approval.
+   */
   private void seen(Map<String, Integer> seen) {
     if (!numbers().equals(seen)) {
       throw new Undone(new Outcome.Changed<>(at));
     }
   }
 
-  /** The answers are there to be written on. That they were sent stays in the record. */
+  /**
+   * Withdraws the return and restores its answers as a draft. The submission remains in the audit
+   * trail.
+   */
   private void takeBack() {
     KnownEntry sent =
         views()

@@ -1,8 +1,9 @@
 package org.candour.casework.returns;
 
 /**
- * A return that waits for somebody's word, as the work list of both people has it.
+ * A return in the approval process, as shown in the work lists of its author and approver.
  *
- * @param theirs whether whoever looks is to do something: to agree, or to change what came back
+ * @param theirs whether the viewer has to act, by approving it or by revising it after it was
+ *     handed back
  */
 public record WaitingWord(ReturnAt at, String says, boolean theirs) {}

@@ -1,5 +1,6 @@
 /**
- * What an agency answers when it is asked in a case: written by several people, sent, taken back.
+ * Application services for returns, an agency's answers to a request in a case: drafting by several
+ * people, submission and withdrawal.
  */
 @NullMarked
 package org.candour.casework.returns;

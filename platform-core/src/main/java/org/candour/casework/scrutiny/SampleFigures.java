@@ -12,13 +12,15 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * From whom the figures of a sample are withheld. References are without a gap, so that whoever
- * knows all but one of the cases can try the last against a hash over them, and a count tells as
- * much. They are withheld from whoever has a conflict of interest in any case that may be behind
- * them, wherever it is: if that turned on the period and the kind of the sample, that they are
- * withheld would tell those of the case.
+ * Decides whether a sample's figures are withheld from a reader.
  *
- * @param closed the cases that a conflict of interest closes to the reader now
+ * <p>Case references are consecutive, so a reader who knows all but one of the cases could test the
+ * last against the population hash, and a count reveals as much. The figures are therefore withheld
+ * from a reader with a conflict of interest in any case that might be in the population, whatever
+ * its date or type. If withholding depended on the sample's period and type, it would itself reveal
+ * those of the case.
+ *
+ * @param closed the cases from which the reader is currently excluded by a conflict of interest
  */
 record SampleFigures(PersonId reader, List<CaseFile> closed) {
 
@@ -30,12 +32,15 @@ record SampleFigures(PersonId reader, List<CaseFile> closed) {
             .toList());
   }
 
-  /** Whether those of the sample in this entry are shown to the reader. */
+  /** Returns whether the reader may see the figures of the sample in this entry. */
   boolean open(Entry entry) {
     return closed.stream().allMatch(c -> isNotBehind(c, entry.stamp()));
   }
 
-  /** Nobody draws from a case that is closed to them, so it is not behind what they drew after. */
+  /**
+   * A user never draws from cases they are excluded from, so such a case cannot be in the
+   * population of a sample they drew after the exclusion.
+   */
   private boolean isNotBehind(CaseFile aCase, Stamp drawn) {
     return drawn.by().person().equals(reader)
         && Engine.accessBefore(aCase, drawn.recorded()).excluded().containsKey(reader);

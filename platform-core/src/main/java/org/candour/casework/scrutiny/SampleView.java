@@ -7,12 +7,14 @@ import java.util.Optional;
 import org.candour.engine.scrutiny.SamplingFrame;
 
 /**
- * A sample that was drawn for an audit. What is empty is withheld from whoever looks, since a case
- * that may be behind it is closed to them by a conflict of interest; it is all of it or nothing.
+ * A sample of cases drawn for an audit.
  *
- * @param populationHash over the references of all the cases there were to draw from, in hex
- * @param cases the drawn cases that open for whoever looks, in the order of the draw
- * @param drawn how many were drawn: where it is said, all of them are shown
+ * <p>The optional values are either all present or all empty. They are withheld if the viewer has a
+ * conflict of interest in a case that might be in the population.
+ *
+ * @param populationHash the hex hash of the references of all cases in the population
+ * @param cases the drawn cases that the viewer has access to, in draw order
+ * @param drawn the number of cases drawn; if present, all of them are shown
  */
 public record SampleView(
     Row row,
@@ -27,12 +29,13 @@ public record SampleView(
   /**
    * A sample in a list.
    *
-   * @param place of its entry in the journal of the partnership, by which it is named
-   * @param by the name of who drew it
-   * @param capacity what they held then, in words
-   * @param size how many were asked for; withheld with the population, since it less the cases that
-   *     are shown tells of one that is not
-   * @param population how many cases there were to draw from
+   * @param place the sequence number of its entry in the partnership's journal, which identifies
+   *     the sample
+   * @param by the name of the user who drew it
+   * @param capacity that user's role at the time, as text
+   * @param size the requested size; withheld with the population, because comparing it with the
+   *     cases shown would reveal a hidden case
+   * @param population the number of cases available to draw from
    */
   public record Row(
       long place,
@@ -45,12 +48,12 @@ public record SampleView(
       Optional<Integer> population) {}
 
   /**
-   * One drawn case as it is now.
+   * A drawn case in its current state.
    *
-   * @param number by which it was drawn, in hex
-   * @param received the day of the first referral; empty when there is none any more
-   * @param concepts its kinds of review in shared terms
-   * @param notes how many notes of a scrutineer stand in it
+   * @param number the hex number by which it was drawn
+   * @param received the date of the first referral; empty if no referral remains
+   * @param concepts its review types, in the vocabulary shared by all partnerships
+   * @param notes the number of current scrutineer's notes in it
    */
   public record Drawn(
       String reference,
@@ -64,14 +67,13 @@ public record SampleView(
   }
 
   /**
-   * What drawing it again finds, for whoever looks. Where the cases to draw from are not the same,
-   * nothing is drawn: that would be another sample.
+   * The result of repeating the draw for the viewer. If the population has changed, no cases are
+   * drawn, because that would be a different sample.
    *
-   * @param same whether the same cases are drawn from the same cases
-   * @param population how many cases there are to draw from now
-   * @param added how many of these were not among them then
-   * @param gone how many of those then are not among them now: what is recorded of them was
-   *     corrected
+   * @param same whether the same cases are drawn from the same population
+   * @param population the current size of the population
+   * @param added the number of cases that have joined the population since
+   * @param gone the number that have left it because their records were corrected
    */
   public record Repeated(boolean same, int population, int added, int gone) {}
 }

@@ -27,19 +27,20 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * Samples of cases for an audit, within one transaction: drawing one, and reading what was drawn.
- * They are entries of the partnership's own journal, and shown to its scrutineer and its business
- * unit; a case that a conflict of interest closes to a reader is not named to them, and what could
- * tell of it is withheld ({@link SampleFigures}).
+ * Draws and reads audit samples within one transaction.
+ *
+ * <p>Samples are entries in the partnership's own journal, visible to its scrutineer and business
+ * unit. A case in which the reader has a conflict of interest is not named, and figures that could
+ * reveal it are withheld (see {@link SampleFigures}).
  */
 public record Samples(Request request) {
 
-  /** Whether samples are shown to whoever asks. */
+  /** Returns whether the caller may see samples. */
   boolean areSeen() {
     return request.caller().scrutinises() || request.caller().runs();
   }
 
-  /** What drawing it comes to now; whether it may be drawn is the engine's to say. */
+  /** Computes the draw as of now. The engine decides whether it is allowed. */
   SampleDrawn draw(Command.DrawSample it) {
     List<String> population =
         among(it.frame()).stream()
@@ -65,7 +66,7 @@ public record Samples(Request request) {
     return request.person();
   }
 
-  /** The cases that may be of this frame. */
+  /** Returns the cases received in the sampling frame's period. */
   private List<StoredCase> among(SamplingFrame frame) {
     if (frame.to().isBefore(frame.from())) {
       return List.of();
@@ -80,7 +81,7 @@ public record Samples(Request request) {
     return PartnershipJournal.of(request).journal().entries();
   }
 
-  /** All of them, the newest first. */
+  /** Lists all samples, newest first. */
   Optional<List<SampleView.Row>> all() {
     if (!areSeen()) {
       return Optional.empty();
@@ -100,7 +101,7 @@ public record Samples(Request request) {
     return SampleFigures.of(person(), p(), request.data(), request.tx());
   }
 
-  /** The one at a place of the journal. */
+  /** Returns the sample at a sequence number of the journal. */
   Optional<SampleView> at(long place) {
     return areSeen()
         ? journal().stream()
@@ -110,7 +111,7 @@ public record Samples(Request request) {
         : Optional.empty();
   }
 
-  /** As it is shown; that it was is recorded in each of its cases. */
+  /** Builds the view of a sample and records the read in the access log of each case shown. */
   SampleView view(Entry entry) {
     SampleDrawn it = (SampleDrawn) entry.what();
     Map<String, CaseRow> rows =
@@ -195,7 +196,7 @@ public record Samples(Request request) {
                     frame.holds(
                         c.caseFile(), entry.stamp().by().person(), entry.stamp().recorded()))
             .count();
-    // an entry that was recorded in the same moment as the draw may have come after it
+    // An entry with the same timestamp as the draw may have been recorded after it.
     int gone = (int) Math.max(0, it.population() - before);
     return same
         ? new SampleView.Repeated(true, references.size(), 0, 0)
@@ -203,7 +204,10 @@ public record Samples(Request request) {
             false, references.size(), references.size() - it.population() + gone, gone);
   }
 
-  /** A journal with no more of samples than whoever reads it is shown of them elsewhere. */
+  /**
+   * Redacts the sample entries of a journal, so that they reveal no more than the caller can see
+   * elsewhere.
+   */
   public List<Entry> narrowed(List<Entry> journal) {
     SampleFigures figures = figures();
     return journal.stream()

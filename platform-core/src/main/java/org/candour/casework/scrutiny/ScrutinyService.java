@@ -20,8 +20,8 @@ import org.candour.engine.Engine;
 import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
- * What somebody reads who scrutinises a partnership or runs it: cases of a period, and samples for
- * audits. Empty for everybody else. Each reading is recorded.
+ * Provides the cases of a period and audit samples to a partnership's scrutineer and business unit.
+ * Other callers get empty results. Every read is recorded in the access log.
  */
 public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
 
@@ -49,20 +49,20 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
     return new Scrutinised(request.caller(), cases);
   }
 
-  /** The samples that were drawn, the newest first. */
+  /** Lists the samples drawn, newest first. */
   public Optional<List<SampleView.Row>> samples(Who who) {
     return queries.find(who, ReadKind.CASE, request -> new Samples(request).all());
   }
 
   /**
-   * The sample that stands at a place of the partnership's journal, with what drawing it again
-   * would find. That it was read is recorded in each of its cases.
+   * Returns the sample at a sequence number of the partnership's journal, with the result of
+   * repeating the draw. The read is recorded in the access log of each of its cases.
    */
   public Optional<SampleView> sample(Who who, long place) {
     return queries.find(who, ReadKind.SAMPLE, request -> new Samples(request).at(place));
   }
 
-  /** Draws a sample of cases for an audit, which is recorded in the partnership's journal. */
+  /** Draws a sample of cases for an audit and records it in the partnership's journal. */
   public Outcome<SampleView> draw(Who who, Command.DrawSample command, Terms terms) {
     return runner.write(
         who,

@@ -1,4 +1,4 @@
-/** Samples and cases for whoever scrutinises a partnership. */
+/** Application services that give a partnership's scrutineer its cases and audit samples. */
 @NullMarked
 package org.candour.casework.scrutiny;
 

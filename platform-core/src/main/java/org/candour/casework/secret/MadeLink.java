@@ -4,15 +4,14 @@ import java.time.Instant;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A link by which somebody comes in, as it was just made. What it says is known here and nowhere
- * else: the service keeps its hash.
+ * A newly created invitation link. The secret is available only here; the service stores its hash.
  *
- * @param partnership where it leads
- * @param name of the person it is for
- * @param until when it ends
+ * @param partnership the partnership that the invitee joins
+ * @param name the invitee's name
+ * @param until when the link expires
  */
 public record MadeLink(PartnershipId partnership, String name, Secret secret, Instant until) {
-  /** The address, without the service's own. */
+  /** Returns the URL path, without the service's base URL. */
   public String path() {
     return "/join/" + partnership.value() + "/" + secret.words();
   }

@@ -8,13 +8,13 @@ import javax.crypto.spec.SecretKeySpec;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
-/** Keys that follow from one secret, which is kept outside the database. */
+/** Derives encryption keys from one master secret, which is stored outside the database. */
 public record PartnershipKeys(Octets secret) {
 
   /**
-   * The key of one partnership for one purpose.
+   * Derives a partnership's AES key for one purpose, using HMAC-SHA256.
    *
-   * @param purpose a word that never changes
+   * @param purpose a label that must never change
    */
   public SecretKey of(PartnershipId p, String purpose) {
     try {
@@ -27,7 +27,7 @@ public record PartnershipKeys(Octets secret) {
     }
   }
 
-  /** Not to be logged. */
+  /** Omits the secret, to keep it out of logs. */
   @Override
   public String toString() {
     return "keys";

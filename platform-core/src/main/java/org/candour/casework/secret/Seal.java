@@ -13,9 +13,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.candour.proof.Octets;
 
 /**
- * Keeps something so that it can be read only with a key that is kept elsewhere, such as one made
- * from the secret of the browser it came from: AES-256 in GCM, a nonce of its own each time. What
- * it belongs to is sealed with it, so that it cannot be put in the place of another.
+ * Authenticated encryption with AES-256-GCM and a fresh nonce for each message.
+ *
+ * <p>The key is held elsewhere, for example derived from a browser's secret. The context is bound
+ * in as associated data, so one ciphertext cannot be substituted for another.
  */
 public final class Seal {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -30,17 +31,16 @@ public final class Seal {
     this.about = about;
   }
 
-  /** By the secret of a browser. */
+  /** Creates a cipher whose key is derived from a browser's secret. */
   public static Seal of(Secret secret, String purpose, String about) {
     return of(new SecretKeySpec(secret.derived(purpose), "AES"), about);
   }
 
-  /** By a key. */
   public static Seal of(SecretKey key, String about) {
     return new Seal(key, about.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Seals it. */
+  /** Encrypts the bytes and prepends the nonce. */
   public Octets close(Octets plain) {
     byte[] nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
@@ -54,7 +54,10 @@ public final class Seal {
     }
   }
 
-  /** Nothing when it was sealed with another secret, for something else, or was changed since. */
+  /**
+   * Decrypts the bytes. Returns empty if the key or context is wrong, or the ciphertext has been
+   * altered.
+   */
   public Optional<Octets> open(Octets sealed) {
     byte[] all = sealed.array();
     if (all.length <= NONCE_BYTES) {

@@ -13,8 +13,9 @@ import org.candour.proof.Octets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only one browser holds in a cookie, or one link in its address: 256 bits from chance, as 43
- * letters. The service keeps its hash, and makes keys from it for as long as a request lasts.
+ * A bearer secret held in one browser's cookie or in one link's URL: 256 random bits, as 43
+ * base64url characters. The service stores only its hash, and derives keys from it for the duration
+ * of a request.
  */
 public final class Secret {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -27,24 +28,24 @@ public final class Secret {
     this.words = words;
   }
 
-  /** A new one. */
+  /** Generates a random secret. */
   public static Secret made() {
     byte[] chance = new byte[BYTES];
     RANDOM.nextBytes(chance);
     return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(chance));
   }
 
-  /** The one that a cookie says; nothing when it is not written as one is. */
+  /** Parses a cookie value. Returns empty if it is missing or malformed. */
   public static Optional<Secret> of(@Nullable String cookie) {
     return Optional.ofNullable(cookie).filter(c -> WORDS.matcher(c).matches()).map(Secret::new);
   }
 
-  /** What the cookie holds. */
+  /** Returns the secret as it appears in the cookie. */
   public String words() {
     return words;
   }
 
-  /** Another value that follows from this one and tells nothing of it, 256 bits. */
+  /** Derives a 256-bit value with HMAC-SHA256. The result reveals nothing about the secret. */
   public byte[] derived(String purpose) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
@@ -55,12 +56,12 @@ public final class Secret {
     }
   }
 
-  /** What the service keeps in its place. */
+  /** Returns the hash that the service stores instead of the secret. */
   public Octets hash() {
     return hash(words.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** SHA-256 of these bytes. */
+  /** Returns the SHA-256 hash of the bytes. */
   public static Octets hash(byte[] bytes) {
     try {
       return Octets.of(MessageDigest.getInstance("SHA-256").digest(bytes));

@@ -1,7 +1,7 @@
 /**
- * What lets somebody in and is kept nowhere but with them: the service has its hash. Besides, keys
- * that are kept outside the database, and what is sealed with them. Imports java, JSpecify, proof
- * and tenancy.
+ * Secrets and encryption: bearer secrets of which the service stores only a hash, keys held outside
+ * the database, and the cipher that uses them. Depends only on the JDK, JSpecify and the integrity
+ * and tenancy types.
  */
 @NullMarked
 package org.candour.casework.secret;

@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.candour.tenancy.PersonId;
 
 /**
- * What a person holds in a partnership, from a day until a day (inclusive). It is derived from the
- * partnership's journal and written with it.
+ * A person's appointment in a partnership, between two dates (inclusive). A projection of the
+ * partnership's journal, written in the same transaction.
  *
- * @param kind what kind of holding: a post, a seat, a deputy's, or working for an agency
- * @param body the body of a seat
+ * @param kind the kind of appointment: a post, a seat, a deputy or agency staff
+ * @param body the body that a seat belongs to
  * @param holding the post or seat held
- * @param left the moment from which it gives them nothing more, where it was ended at once
- * @param withdrawn whether it was entered by mistake and taken back; nobody held it then
+ * @param left the instant at which it ceased to apply, if it was ended with immediate effect
+ * @param withdrawn whether it was entered by mistake and withdrawn, in which case it never applied
  */
 public record AppointmentRow(
     String id,
@@ -26,7 +26,7 @@ public record AppointmentRow(
     Optional<LocalDate> until,
     Optional<Instant> left,
     boolean withdrawn) {
-  /** One that stands and was not ended at once. */
+  /** Creates an appointment that is neither withdrawn nor ended with immediate effect. */
   public AppointmentRow(
       String id,
       PersonId person,

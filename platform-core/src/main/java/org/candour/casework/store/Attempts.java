@@ -6,9 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Tries again what somebody else was first with, for no longer than people wait for a page. */
+/**
+ * Retries a transaction after a write conflict or a database outage, with jittered exponential
+ * backoff, for no longer than a user will wait for a page.
+ */
 final class Attempts {
-  /** The last attempt begins no later: it has its own limits. */
+  /** No attempt starts after this time. Each attempt has its own timeouts. */
   private static final Duration LAST = Duration.ofSeconds(6);
 
   private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(4);
@@ -17,8 +20,10 @@ final class Attempts {
   private Attempts() {}
 
   /**
-   * @param sure whether the work finds out by itself that it stands already: it is also done again
-   *     where nobody knows whether it does, since the answer to its end was lost
+   * Runs the work with retries.
+   *
+   * @param sure whether the work is idempotent; if so, it is also retried when the commit response
+   *     was lost and the result is unknown
    */
   static <T> T of(Supplier<T> work, boolean sure) {
     long last = System.nanoTime() + LAST.toNanos();
@@ -26,7 +31,7 @@ final class Attempts {
       try {
         return work.get();
       } catch (LostRace | StoreAway failed) {
-        // at random, or those who met once meet again
+        // Add jitter, or transactions that conflicted once would conflict again.
         long wait = pause / 2 + ThreadLocalRandom.current().nextLong(pause);
         if ((!sure && failed instanceof StoreAway away && !away.undone())
             || System.nanoTime() + wait - last > 0

@@ -2,7 +2,10 @@ package org.candour.casework.store;
 
 import java.util.Optional;
 
-/** Which cases to list; what is absent is not asked. The reference is matched from its start. */
+/**
+ * Criteria for listing cases. An empty criterion is not applied. The reference is matched by
+ * prefix.
+ */
 public record CaseFilter(
     Optional<String> status, Optional<String> kind, Optional<String> referenceStart) {
 

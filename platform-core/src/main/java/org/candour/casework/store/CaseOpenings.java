@@ -11,11 +11,11 @@ import org.candour.engine.involved.AccessRecord;
 import org.candour.tenancy.PersonId;
 
 /**
- * For whom a case opens, as lists need it.
+ * The access data of a case that list queries need.
  *
- * @param parties whom it concerns, each code once
- * @param excluded who has a conflict of interest in it
- * @param waiting who asked to open it and has not been answered, and since when
+ * @param parties the parties to the case, each code once
+ * @param excluded the people with a conflict of interest in it
+ * @param waiting the people with a pending access request, and when each asked
  */
 public record CaseOpenings(
     List<PartyRow> parties, Set<PersonId> excluded, Map<PersonId, Instant> waiting) {

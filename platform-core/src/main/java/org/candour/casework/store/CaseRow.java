@@ -6,13 +6,13 @@ import org.candour.criteria.WhoItIsAbout;
 import org.candour.proof.Octets;
 
 /**
- * A case in the list of cases. All but the id, the reference and the opening follows from its
- * journal.
+ * A row in the case list. Everything except the id, reference and opening time is projected from
+ * the case's journal.
  *
- * @param reference unique within the partnership, as people quote it
- * @param tag changes whenever what a page of this case shows has changed
- * @param calendar by which version of the partnership's calendar its dates were reckoned
- * @param about whom it is about
+ * @param reference the reference that people quote, unique within the partnership
+ * @param tag a version tag that changes whenever the content of the case's pages changes
+ * @param calendar the version of the partnership's calendar used to calculate its dates
+ * @param about the subject of the case
  */
 public record CaseRow(
     String id,
@@ -26,7 +26,7 @@ public record CaseRow(
     String calendar,
     WhoItIsAbout about) {
 
-  /** A case of which nobody's name is known. */
+  /** Creates a row for a case whose subject is not named. */
   public CaseRow(
       String id,
       String reference,

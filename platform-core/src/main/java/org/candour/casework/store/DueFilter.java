@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which due rows to list: too late from {@code from} (inclusive) and before {@code before}
- * (exclusive), owed by any of {@code owes}, in any state but one; what is absent is not asked. An
- * empty set of who owes asks for nothing.
+ * Criteria for listing deadlines: becoming overdue from {@code from} (inclusive) and before {@code
+ * before} (exclusive), owed by any of {@code owes}, and not in the state {@code not}. An empty
+ * optional is not applied; an empty {@code owes} set matches nothing.
  */
 public record DueFilter(
     Optional<Instant> from,
@@ -22,14 +22,14 @@ public record DueFilter(
     return between(Optional.empty(), Optional.empty());
   }
 
-  /** Those that are too late from the one instant (inclusive) and before the other. */
+  /** Matches deadlines from {@code from} (inclusive) to {@code before} (exclusive). */
   public static DueFilter between(Optional<Instant> from, Optional<Instant> before) {
     return new DueFilter(from, before, Optional.empty(), Optional.empty());
   }
 
   /**
-   * Those already too late at {@code now}: the instant a row names is itself late. An aim that has
-   * passed is none of them.
+   * Matches deadlines that are overdue at {@code now}. A row's own instant counts as late. Missed
+   * targets are excluded.
    */
   public static DueFilter overdueAt(Instant now) {
     return new DueFilter(
@@ -43,7 +43,7 @@ public record DueFilter(
     return between(Optional.empty(), Optional.of(before));
   }
 
-  /** The same of those that are too late from this instant on. */
+  /** Returns a copy with this lower bound (inclusive). */
   public DueFilter since(Instant moment) {
     return new DueFilter(Optional.of(moment), before, owes, not);
   }

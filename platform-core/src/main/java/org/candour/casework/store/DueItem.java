@@ -3,14 +3,14 @@ package org.candour.casework.store;
 import java.util.Optional;
 import org.candour.criteria.WhoItIsAbout;
 
-/** A due row in a list across subjects, with the reference of its case if the subject is one. */
+/** A deadline in a list that spans journals, with the case reference if it belongs to a case. */
 public record DueItem(
     String subject, Optional<String> caseReference, WhoItIsAbout about, DueRow row) {
-  /** One in which nobody's name is known. */
+  /** Creates an item without a named case subject. */
   public DueItem(String subject, Optional<String> caseReference, DueRow row) {
     this(subject, caseReference, WhoItIsAbout.nobody(), row);
   }
 
-  /** Rows on a full page of a list. */
+  /** The page size, in rows. */
   public static final int PAGE = 25;
 }

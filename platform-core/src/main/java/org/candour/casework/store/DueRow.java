@@ -4,15 +4,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something that is due of a subject.
+ * A row in the deadline projection of a case or body.
  *
- * @param review the review it belongs to; absent for a duty of the case or body itself
- * @param rule the rule that asks it
- * @param owes who owes it
- * @param rung how far up the ladder of reminders it stands, from 0
- * @param occurrence names the anchoring entry and the due moment, so that a moved date is a new one
- * @param dueAt the first instant that is too late
- * @param state a word of the caller's; a row that is no longer open is left out instead
+ * @param review the review it belongs to; empty for a duty of the case or body itself
+ * @param rule the rule that requires it
+ * @param owes the responsible party
+ * @param rung its level on the escalation path of reminders, from 0
+ * @param occurrence identifies the anchoring entry and the due time, so that a moved deadline
+ *     counts as a new one
+ * @param dueAt the first instant that counts as late
+ * @param state a label chosen by the caller; a deadline that is no longer open has no row
  */
 public record DueRow(
     Optional<String> review,
@@ -23,6 +24,6 @@ public record DueRow(
     String occurrence,
     Instant dueAt,
     String state) {
-  /** The state of what is only aimed at, so that it is never overdue. */
+  /** The state of a target date, which is never overdue. */
   public static final String AIM = "target";
 }

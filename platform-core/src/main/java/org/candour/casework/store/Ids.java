@@ -6,8 +6,8 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Ids of 26 letters and digits. New ones sort by the millisecond they were made in, so that indexes
- * grow at one end.
+ * Generates ids of 26 letters and digits. New ids sort by their millisecond of creation, so that
+ * indexes grow at one end.
  */
 public final class Ids {
   private static final char[] LETTERS = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
@@ -23,7 +23,7 @@ public final class Ids {
     return of(now.toEpochMilli(), chance);
   }
 
-  /** The id of a thing at a moment: always the same for the same. */
+  /** Returns a deterministic id for a timestamp and content. */
   public static String of(Instant at, byte[] thing) {
     return of(at.toEpochMilli(), Octets.of(thing).sha256().array());
   }
@@ -41,7 +41,7 @@ public final class Ids {
     return new String(id);
   }
 
-  /** The id of a body's journal: always the same for the same body. */
+  /** Returns the deterministic id of a body's journal. */
   public static String ofBody(String body) {
     return derived("body:" + body);
   }
@@ -56,7 +56,7 @@ public final class Ids {
     return new String(id);
   }
 
-  /** The id of a partnership's own journal: always the same. */
+  /** Returns the deterministic id of a partnership's own journal. */
   public static String ofPartnership(PartnershipId p) {
     return derived("partnership:" + p.value());
   }

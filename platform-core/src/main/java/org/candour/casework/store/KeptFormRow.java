@@ -5,10 +5,10 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * A form that somebody sent and may go on with.
+ * A submitted form, saved so that the user can resume it.
  *
- * @param until from then on it is gone, whether or not its row is
- * @param sealed its address and fields, to be read with a key from the browser that sent it
+ * @param until when it expires, whether or not the row has been deleted
+ * @param sealed its URL and fields, encrypted with a key from the submitting browser
  */
 public record KeptFormRow(
     PersonId person, String id, Instant keptAt, Instant until, Octets sealed) {}

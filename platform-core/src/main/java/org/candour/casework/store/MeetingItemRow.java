@@ -2,7 +2,7 @@ package org.candour.casework.store;
 
 import java.util.Optional;
 
-/** An item of a meeting: the case, and the review and step it is there for. */
+/** An agenda item of a meeting: the case, and the review and step it concerns. */
 public record MeetingItemRow(
     String body,
     String meeting,

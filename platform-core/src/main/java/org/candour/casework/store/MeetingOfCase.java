@@ -1,4 +1,4 @@
 package org.candour.casework.store;
 
-/** A meeting with one of its items, which concerns the case that was asked about. */
+/** A meeting paired with its agenda item for the queried case. */
 public record MeetingOfCase(MeetingRow meeting, MeetingItemRow item) {}

@@ -7,15 +7,18 @@ import org.candour.time.Civil;
 import org.candour.time.On;
 import org.candour.time.When;
 
-/** A meeting in the index of meetings. */
+/** A row in the meetings projection. */
 public record MeetingRow(String body, String meeting, Instant startsAt, String state, int items) {
-  /** A meeting without an hour is kept by the start of its day, at which nobody meets. */
+  /**
+   * Returns the start. A meeting without a time is stored as the start of its day, when no real
+   * meeting takes place.
+   */
   public When starts() {
     LocalDate day = Civil.dayOf(startsAt);
     return startsAt.equals(Civil.startOf(day)) ? new On(day) : new At(startsAt);
   }
 
-  /** Whether it is not held, and so stands in no list of meetings. */
+  /** Returns whether the meeting is cancelled, and so left out of meeting lists. */
   public boolean calledOff() {
     return state.equals("called-off");
   }

@@ -6,24 +6,27 @@ import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Minutes part by part until they are sent, so that several people can write them. */
+/**
+ * Stores draft minutes until they are sent, section by section so that several people can edit
+ * them.
+ */
 public interface MinutesRows {
-  /** All that is written of those of one meeting. */
+  /** Returns all draft sections of one meeting's minutes. */
   List<MinutesTextRow> of(PartnershipId p, String body, String meeting);
 
   /**
-   * Writes a part over the one with the number before, or as the first.
+   * Inserts a section, or replaces its previous version (optimistic locking).
    *
-   * @return whether that one still stood
+   * @return false if the previous version was no longer current
    */
   boolean put(PartnershipId p, MinutesTextRow row);
 
-  /** What is written of a part is kept no longer. */
+  /** Deletes the draft of a section. */
   boolean remove(PartnershipId p, String body, String meeting, String part);
 
-  /** They wait for this person, or for nobody. */
+  /** Assigns the minutes to a person, or clears the assignment if empty. */
   void with(PartnershipId p, String body, String meeting, Optional<PersonId> person);
 
-  /** The meetings whose minutes wait for somebody, the earliest first. */
+  /** Lists the meetings whose minutes are assigned to a person, earliest first. */
   List<MeetingRow> waiting(PartnershipId p, PersonId person);
 }

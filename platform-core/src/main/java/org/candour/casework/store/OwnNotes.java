@@ -7,20 +7,23 @@ import org.candour.casework.store.notes.OwnTaskItem;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Notes of one's own. There is no call that gives them to anybody but whoever wrote them. */
+/** Stores private notes. No method returns a note to a user other than its author. */
 public interface OwnNotes {
-  /** What somebody noted in a case. */
+  /** Returns a person's notes in a case. */
   List<OwnNoteRow> of(PartnershipId p, String subject, PersonId person);
 
-  /** Keeps a note in place of the one before; an empty one is none. */
+  /** Stores a note, replacing the previous one. An empty note deletes it. */
   void put(PartnershipId p, OwnNoteRow note);
 
   /**
-   * What whoever asks still wants to do in cases that open for them, the soonest first, at most
-   * {@code most}.
+   * Returns up to {@code most} of the caller's open personal tasks in cases they have access to,
+   * soonest first.
    */
   List<OwnTaskItem> tasks(PartnershipId p, OpenTo to, int most);
 
-  /** Removes those of people who hold nothing on this day or later. How many there were. */
+  /**
+   * Deletes the notes of people who have no role on or after this day, and returns the number
+   * deleted.
+   */
   int forgetOfThoseWhoLeft(PartnershipId p, LocalDate day);
 }

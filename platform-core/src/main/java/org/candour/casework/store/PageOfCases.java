@@ -2,9 +2,9 @@ package org.candour.casework.store;
 
 import java.util.List;
 
-/** A page of cases: its number from 1, and how many cases there are on all pages. */
+/** One page of a case list, with its page number (from 1) and the total number of cases. */
 public record PageOfCases(List<CaseRow> rows, int number, long total) {
-  /** Rows on a full page. */
+  /** The page size, in rows. */
   public static final int SIZE = 25;
 
   public PageOfCases {

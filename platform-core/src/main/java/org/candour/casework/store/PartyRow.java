@@ -3,5 +3,5 @@ package org.candour.casework.store;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** A party of a case by its code, perhaps up to and with a day. */
+/** A party to a case, identified by its code, with an optional end date (inclusive). */
 public record PartyRow(String party, Optional<LocalDate> until) {}

@@ -5,11 +5,11 @@ import org.candour.body.appointment.Covering;
 import org.candour.tenancy.PersonId;
 
 /**
- * A person as a partnership knows them.
+ * A person's details in a partnership.
  *
- * @param address their work email address, if it is known
- * @param telephone as it was typed, if it is known
- * @param cover who covers for them, from when to when; what is over may still stand here
+ * @param address their work email address, if known
+ * @param telephone their telephone number as entered, if known
+ * @param cover who covers for them and for what period, which may already have ended
  */
 public record PersonRow(
     PersonId person,
@@ -18,12 +18,12 @@ public record PersonRow(
     Optional<String> telephone,
     Optional<Covering> cover) {
 
-  /** Somebody for whom nobody covers. */
+  /** Creates a person without a telephone number or cover. */
   public PersonRow(PersonId person, String name, Optional<String> address) {
     this(person, name, address, Optional.empty(), Optional.empty());
   }
 
-  /** Somebody who cannot be reached by mail. */
+  /** Creates a person without an email address. */
   public PersonRow(PersonId person, String name) {
     this(person, name, Optional.empty());
   }

@@ -1,8 +1,8 @@
 package org.candour.casework.store;
 
 /**
- * What of a case somebody opened. Lists are not among these: they show that a case is there, by its
- * reference and type, and nothing that it says.
+ * The part of a case that a user viewed, for the access log. Lists are not logged: they show only
+ * that a case exists, by reference and type, and none of its content.
  */
 public enum ReadKind {
   CASE("The case"),
@@ -30,7 +30,7 @@ public enum ReadKind {
     this.words = words;
   }
 
-  /** For people. */
+  /** Returns the display label. */
   public String words() {
     return words;
   }

@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.candour.tenancy.PersonId;
 
 /**
- * A record that somebody opened something, or was refused it. It holds nothing of what was read.
+ * An access log entry: a user viewed something or was refused access. Contains none of the content.
  *
- * @param id the same for the same again within a minute, so that it is kept once
- * @param subject the id of the case, if it was of one
- * @param part which part of it, in words that the framework has for it; empty for the whole
- * @param capacity what they held there at that time, in words; empty when nothing
+ * @param id identical for repeated reads within a minute, so that they are stored once
+ * @param subject the case id, if the read was of a case
+ * @param part the part viewed, as the framework names it; empty for the whole
+ * @param capacity the user's role at the time, as text; empty if none
  */
 public record ReadRow(
     String id,
@@ -21,7 +21,7 @@ public record ReadRow(
     String part,
     String capacity,
     boolean refused) {
-  /** A row about the whole. */
+  /** Creates an entry for a read of the whole. */
   public ReadRow(
       String id,
       PersonId person,

@@ -6,12 +6,13 @@ import java.util.Optional;
 import org.candour.tenancy.PersonId;
 
 /**
- * A refusal: who wanted what, and the rules that refused. It holds no values.
+ * A refused command: the user, the operation and the rules that refused it. Contains no submitted
+ * values.
  *
- * @param operation the stored name of what was asked
- * @param about the id of the case, or a body and its meeting with a slash between them, where it
- *     opened for them; of a refusal from before there was a chain, whatever was asked for
- * @param stale whether it was refused since what they had seen had changed meanwhile
+ * @param operation the stored name of the command
+ * @param about the case id, or the body and meeting separated by a slash, if the user had access to
+ *     it; in refusals that predate the hash chain, whatever was requested
+ * @param stale whether it failed the optimistic locking check
  */
 public record RefusalRow(
     PersonId person,

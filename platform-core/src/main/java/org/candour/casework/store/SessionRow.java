@@ -6,12 +6,12 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * One time that somebody was signed in on pages.
+ * A web session.
  *
- * @param id the SHA-256 of what their browser holds
- * @param seenAt when they last asked for a page, or a little before
- * @param endedAt when they signed out; a limit that was reached is not written
- * @param ticket what the sign-in needs to end it there too, sealed
+ * @param id the SHA-256 hash of the session cookie
+ * @param seenAt the time of the last page request, or slightly earlier
+ * @param endedAt when the user signed out; timeouts are not recorded
+ * @param ticket the encrypted token needed to end the session at the OIDC provider too
  */
 public record SessionRow(
     Octets id,

@@ -28,58 +28,62 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * What casework needs kept, as rows and bytes: the store does not know what an entry says. Every
- * call names its partnership first and sees that partnership's rows only; the few that cannot
- * ({@link Partnerships#all}, {@link Appointments#partnershipsOf}, {@link Leases}, {@link Sessions})
- * give back names, never a record. Instants are UTC to the microsecond; finer ones are refused,
- * since the hash of what was written would not be the hash of what is read.
+ * The persistence API: transactions and the repositories available in them. It deals in rows and
+ * bytes and does not interpret entries.
  *
- * <p>Writes reach the database in the order of the calls, so parents come first: the partnership,
- * its framework and calendar, the entry, the case, then what hangs on them.
+ * <p>Every call takes the partnership (the tenant) first and sees only that partnership's rows. The
+ * few exceptions ({@link Partnerships#all}, {@link Appointments#partnershipsOf}, {@link Leases},
+ * {@link Sessions}) return identifiers, never case data. Timestamps are UTC with microsecond
+ * precision; finer ones are rejected, because the value read back would hash differently from the
+ * value written.
+ *
+ * <p>Writes reach the database in call order, so write parent rows first: the partnership, its
+ * framework and calendar, the entry, the case, then the rows that depend on them.
  */
 public interface Store {
 
   /**
-   * Does the work in one transaction: all of it stands when this returns, nothing of it when this
-   * throws.
+   * Runs the work in one transaction, which commits if this returns and rolls back if it throws.
    *
-   * @throws LostRace when somebody else was first: reload and try again in a new transaction
-   * @throws StoreAway when the database does not answer
+   * @throws LostRace on a write conflict; reload and retry in a new transaction
+   * @throws StoreAway if the database is unavailable
    */
   <T> T inTransaction(Work<T> work);
 
   /**
-   * The same, begun again from the start while somebody else is first, for as long as a person
-   * waits.
+   * Runs the work in a transaction and retries after write conflicts, for as long as a user will
+   * wait.
    */
   default <T> T untilDone(Work<T> work) {
     return Attempts.of(() -> inTransaction(work), false);
   }
 
   /**
-   * The same for work that comes to the same when it is done twice, or finds that it was done. It
-   * is also begun again when a server goes with the answer to its end, after which nobody knows
-   * whether it stands.
+   * Like {@link #untilDone}, but also retries if the connection drops during commit and the result
+   * is unknown. The work must be idempotent.
    */
   default <T> T untilSure(Work<T> work) {
     return Attempts.of(() -> inTransaction(work), true);
   }
 
-  /**
-   * The same store for work that nobody waits for: its statements may take minutes, where others
-   * are given up after seconds.
-   */
+  /** Returns a store for background work, with statement timeouts of minutes instead of seconds. */
   default Store unhurried() {
     return this;
   }
 
-  /** What is done in one transaction. It may be done again, so it changes nothing but the store. */
+  /**
+   * The body of a transaction. It may be retried, so it must have no side effects outside the
+   * store.
+   */
   @FunctionalInterface
   interface Work<T> {
     T in(Tx tx);
   }
 
-  /** One transaction. It ends with the work it was given to and is used by one thread. */
+  /**
+   * A transaction and its repositories. Valid only during the work it is passed to, and confined to
+   * one thread.
+   */
   interface Tx {
     Partnerships partnerships();
 
@@ -146,62 +150,65 @@ public interface Store {
     ErasureRepository erasures();
   }
 
-  /** Who is recorded as having been at meetings, and has not said whether that is right. */
+  /**
+   * The projection of recorded meeting attendances that the attendee has not yet confirmed or
+   * disputed.
+   */
   interface Confirmations {
-    /** These are all there are of a case. */
+    /** Replaces all rows of a case. */
     void replace(PartnershipId p, String caseId, List<ToConfirmRow> rows);
 
     /**
-     * Somebody's own since an instant, the newest first, no more than so many.
+     * Returns up to {@code most} of a person's rows since an instant, newest first.
      *
-     * @param confirms whether they are also to be told of all that waits to be confirmed
+     * @param confirms whether to also include every attendance that is awaiting confirmation
      */
     List<ToConfirmRow> of(
         PartnershipId p, PersonId person, boolean confirms, Instant since, int most);
   }
 
-  /** The partnerships, and the frameworks and calendars each has in store. */
+  /** Stores partnerships and their framework and calendar versions. */
   interface Partnerships {
     void open(PartnershipId p, String name, Instant at);
 
     Optional<StoredPartnership> find(PartnershipId p);
 
-    /** Every open partnership, by id. The one list that no partnership owns. */
+    /** Lists every open partnership, by id. This is the one list that spans tenants. */
     List<StoredPartnership> all();
 
-    /** A version once published stays as it is: the same version again is refused. */
+    /** Stores a framework version. Published versions are immutable, so a duplicate is rejected. */
     void publish(PartnershipId p, StoredFramework framework);
 
-    /** Every version, oldest first. */
+    /** Returns all calendar versions, oldest first. */
     List<StoredFramework> frameworks(PartnershipId p);
 
-    /** A version is withdrawn before its day. It stays in store. */
+    /** Marks a version as withdrawn before it comes into force. It remains stored. */
     void withdraw(PartnershipId p, int framework, Instant at);
 
-    /** The versions that were withdrawn. */
+    /** Returns the numbers of the withdrawn versions. */
     Set<Integer> withdrawn(PartnershipId p);
 
     /**
-     * Until when cases opened for everybody of an agency; empty where they never did, as in every
-     * partnership that was opened since.
+     * Returns when agency-wide access to cases ended. Empty if the partnership never had it, which
+     * applies to all newer partnerships.
      */
     Optional<Instant> everybodyUntil(PartnershipId p);
 
     /**
-     * How far the partnership has come: what was read at the same numbers is still so. Empty where
-     * no framework was published.
+     * Returns the partnership's current version numbers; cached data read at the same numbers is
+     * still valid. Empty if no framework has been published.
      */
     Optional<Newest> newest(PartnershipId p);
 
     /**
-     * The newest version of each, 0 for none.
+     * The latest version number of each kind of partnership data, or 0 for none.
      *
-     * @param people the last place in the partnership's own journal: who is known and who holds
-     *     what follows from it
-     * @param closing how often it was closed or opened again
+     * @param people the last sequence number in the partnership's own journal, which determines its
+     *     people and appointments
+     * @param closing how many times the partnership has been closed or reopened
      */
     record Newest(int framework, int calendar, long people, int closing) {
-      /** Whether the partnership is closed, so that nobody writes in it. */
+      /** Returns whether the partnership is closed, and so accepts no writes. */
       public boolean closed() {
         return closing % 2 == 1;
       }
@@ -209,56 +216,63 @@ public interface Store {
 
     void keep(PartnershipId p, StoredCalendar calendar);
 
-    /** Every version, oldest first. */
+    /** Returns all calendar versions, oldest first. */
     List<StoredCalendar> calendars(PartnershipId p);
   }
 
-  /** Journals: append-only, one a subject, chained by the caller. */
+  /** Stores the append-only journals, one for each subject. The caller computes the hash chain. */
   interface Journals {
-    /** The entries in order of place; none when the partnership has no such subject. */
+    /**
+     * Returns a subject's entries in sequence order, or none if the partnership has no such
+     * subject.
+     */
     List<StoredEntry> of(PartnershipId p, String subject);
 
-    /** Those after a place. */
+    /** Returns the entries after a sequence number. */
     List<StoredEntry> after(PartnershipId p, String subject, long place);
 
-    /** The last ones, the newest first: at most {@code most}, after so many that are newer. */
+    /** Returns up to {@code most} entries, newest first, skipping the {@code newer} most recent. */
     List<StoredEntry> newest(PartnershipId p, String subject, int most, long newer);
 
-    /** The same of several subjects, by subject and place. */
+    /** Returns the entries of several subjects, ordered by subject and sequence number. */
     List<StoredEntry> ofAll(PartnershipId p, Collection<String> subjects);
 
     /**
-     * Adds an entry with the personal values it commits to. The framework and calendar it names
-     * must be in store. Place 1 begins the subject's journal.
+     * Appends an entry with the personal values it commits to. The framework and calendar versions
+     * it names must already be stored. Sequence number 1 starts the subject's journal.
      *
-     * @throws LostRace when the place is taken
+     * @throws LostRace if the sequence number is already in use
      */
     default void append(PartnershipId p, StoredEntry entry, List<StoredValue> values) {
       append(p, List.of(entry), values);
     }
 
-    /** The same of several entries of one journal, in order, with the values of all of them. */
+    /** Appends several entries to one journal, in order, with all their personal values. */
     void append(PartnershipId p, List<StoredEntry> entries, List<StoredValue> values);
 
     /**
-     * Makes sure that the subject is known, also before its first entry: due rows hang on it.
+     * Registers a subject if it is new, so that deadline rows can refer to it before its first
+     * entry.
      *
-     * @param kind what it is, as its entries say
+     * @param kind the kind of subject, as in its entries
      */
     void begin(PartnershipId p, String subject, String kind);
 
-    /** The values the subject's entries commit to, by place; erased ones are still listed. */
+    /**
+     * Returns the personal values that a subject's entries commit to, in sequence order, including
+     * erased ones.
+     */
     List<StoredValue> values(PartnershipId p, String subject);
 
-    /** The same of several subjects. */
+    /** Returns the personal values of several subjects. */
     List<StoredValue> valuesOfAll(PartnershipId p, Collection<String> subjects);
 
     /** The bytes of personal values of each of these subjects that has any. */
     Map<String, Long> valueSizes(PartnershipId p, Collection<String> subjects);
 
     /**
-     * Removes one value and its salt for good. The entry and its commitment stay, so the chain
-     * still verifies. True when there was something to erase.
+     * Permanently deletes a value and its salt. The entry and its commitment remain, so the chain
+     * still verifies. Returns true if there was anything to erase.
      */
     boolean erase(PartnershipId p, String subject, String value, Instant at);
 
@@ -269,9 +283,12 @@ public interface Store {
     int forgetCopies(PartnershipId p, String subject);
   }
 
-  /** The list of cases, derived from their journals. */
+  /** The case list, a projection of the case journals. */
   interface Cases {
-    /** The next number of the year, without a gap: it is given back if the transaction fails. */
+    /**
+     * Allocates the year's next case number. The sequence has no gaps: a rollback releases the
+     * number.
+     */
     long nextReference(PartnershipId p, int year);
 
     void open(PartnershipId p, CaseRow row);
@@ -281,107 +298,111 @@ public interface Store {
     Optional<CaseRow> byReference(PartnershipId p, String reference);
 
     /**
-     * The cases whose first referral was received at or after {@code from} and before {@code to}.
+     * Returns the cases whose first referral was received at or after {@code from} and before
+     * {@code to}.
      */
     List<CaseRow> received(PartnershipId p, Instant from, Instant to);
 
     /**
-     * Open cases by id, at most {@code most}, from after this id on: for what is derived from all
-     * of them, and for no list that anybody sees.
+     * Returns up to {@code most} open cases after this id, in id order. For building projections
+     * only, not for lists shown to users.
      */
     List<CaseRow> openAfter(PartnershipId p, String id, int most);
 
     /**
-     * Open cases by id, at most {@code most}, from after this id on, whose dates were reckoned by
-     * another calendar than this.
+     * Returns up to {@code most} open cases after this id, in id order, whose dates were calculated
+     * with a different calendar.
      */
     List<CaseRow> reckonedOtherwise(PartnershipId p, String calendar, String id, int most);
 
-    /** Cases of which it was not derived whom they are about, the oldest first. */
+    /** Returns the cases whose subject has not been projected yet, oldest first. */
     List<CaseRow> aboutNobodyYet(PartnershipId p, int most);
 
-    /** Keeps whether a case is on hold, and whether it is erased as it was last updated. */
+    /** Stores whether a case is on hold, and whether it is erased as of its last update. */
     void retain(PartnershipId p, String id, boolean held, boolean erased);
 
-    /** The cases on hold that open for whoever asks, the oldest first. */
+    /** Returns the cases on hold that the caller has access to, oldest first. */
     List<CaseRow> held(PartnershipId p, OpenTo to);
 
     /**
-     * Cases that open for whoever asks, were received before an instant and have ended, the oldest
-     * first. None that is on hold, or was erased and not written in since.
+     * Returns the ended cases received before an instant that the caller has access to, oldest
+     * first. Excludes cases on hold, and erased cases with no later entries.
      */
     List<CaseRow> ended(PartnershipId p, OpenTo to, Instant receivedBefore);
 
-    /** Keeps whom a case is about. */
+    /** Stores the subject of a case. */
     void isAbout(PartnershipId p, String id, WhoItIsAbout who);
 
-    /** Every case that opens for whoever asks, the newest first: to look for one among them. */
+    /** Returns every case that the caller has access to, newest first, for searching. */
     List<CaseRow> openTo(PartnershipId p, OpenTo to);
 
     /**
-     * Which of these cases have a text with all of these words in it, with accents or not. What is
-     * found stands in an answer or in how answers are kept, so it is to be looked at.
+     * Returns those of the given cases that have a text containing all the words, ignoring accents.
+     * A match may be in the storage format rather than in an answer, so the caller must verify it.
      */
     Set<String> saying(PartnershipId p, Collection<String> cases, List<String> words);
 
     /**
-     * Keeps everybody else from writing in the case until the transaction ends. False when somebody
-     * has since the row was read.
+     * Locks the case against other writers until the transaction ends. Returns false if it has
+     * changed since the row was read.
      */
     boolean hold(PartnershipId p, CaseRow row);
 
-    /** The cases on the agenda of a meeting, each once. */
+    /** Returns the distinct cases on a meeting's agenda. */
     List<CaseRow> atMeeting(PartnershipId p, String body, String meeting);
 
     /**
-     * Writes what is derived of a case: its row (kind, status, next due date, tag), for whom it
-     * opens and what is due. Where the last two are as they were after the last update, they are
-     * neither read nor written.
+     * Updates a case's projections: its row (kind, status, next deadline, tag), access data and
+     * deadlines. If the last two are unchanged since the previous update, they are neither read nor
+     * written.
      */
     void update(PartnershipId p, CaseRow row, CaseOpenings openings, List<DueRow> due);
 
     /**
-     * Page {@code number} (from 1) of 25 cases, the newest first by id; none that do not open for
-     * whoever asks, in the rows and in the total.
+     * Returns page {@code number} (from 1) of 25 cases, newest first by id. Both the rows and the
+     * total cover only cases that the caller has access to.
      */
     PageOfCases list(PartnershipId p, OpenTo to, CaseFilter filter, int number);
 
-    /** How many there are of these, of which no more than so many are counted. */
+    /** Counts the matching cases, stopping at {@code most}. */
     long countUpTo(PartnershipId p, OpenTo to, CaseFilter filter, long most);
 
     /**
-     * The same without a page: at most {@code most} that are older than the case of this id, or the
-     * newest where it is empty.
+     * Keyset pagination: returns up to {@code most} cases older than the one with this id, or the
+     * newest cases if the id is empty.
      */
     List<CaseRow> older(PartnershipId p, OpenTo to, CaseFilter filter, String id, int most);
   }
 
-  /** Which cases changed, so that whoever reads on from where they were misses nothing. */
+  /** The change feed of cases. A reader that resumes from its cursor misses no change. */
   interface CaseChanges {
     /**
-     * Gives a number to cases that were written in since this was last done, each higher than all
-     * before. It reads what is committed by now, so it is the first in its transaction.
+     * Assigns increasing change numbers to the cases written to since the last call. It must see
+     * everything committed so far, so it has to be the first call in its transaction.
      *
-     * @return whether there may be more that wait for one
+     * @return whether more cases may be waiting for a number
      */
     boolean number(PartnershipId p);
 
-    /** No cases, and the number that was given last; 0 where none was. */
+    /** Returns an empty page with the latest change number, or 0 if there is none. */
     ChangedCases newest(PartnershipId p);
 
-    /** At most so many cases that open for whoever asks and have a number above this one. */
+    /**
+     * Returns up to {@code most} cases that the caller has access to and that have a higher change
+     * number.
+     */
     ChangedCases since(PartnershipId p, OpenTo to, long number, int most);
 
-    /** What was read by a number before is of no use any more. */
+    /** Restarts the feed, which invalidates all earlier cursors. */
     void beginAnew(PartnershipId p, String began);
   }
 
   /**
-   * Cases that were written in, each once, in the order of their numbers.
+   * A page of changed cases, each listed once, in change number order.
    *
-   * @param upTo the number from which to read on
-   * @param more whether there are more after these
-   * @param began another text once the numbers begin again, since the database was restored
+   * @param upTo the change number to resume from
+   * @param more whether more changes follow
+   * @param began an epoch that changes when numbering restarts after a database restore
    */
   record ChangedCases(List<CaseRow> rows, long upTo, boolean more, String began) {
     public ChangedCases {
@@ -389,271 +410,300 @@ public interface Store {
     }
   }
 
-  /** For whom each case opens and from whom it is kept, derived from its journal. */
+  /** The projection of who has access to each case and who is excluded from it. */
   interface Parties {
-    /** Makes this so for the case; writes only what differs. */
+    /** Replaces a case's access data, writing only the differences. */
     void replace(PartnershipId p, String caseId, CaseOpenings wanted);
 
-    /** The same for a case that was opened in this transaction, so that it has none to read. */
+    /**
+     * Inserts the access data of a case created in this transaction, which has no existing rows to
+     * read.
+     */
     void add(PartnershipId p, String caseId, CaseOpenings wanted);
 
-    /** What is sent about a case is sent to none of the excluded. */
+    /**
+     * Returns a case's access data. Notifications about the case must not go to the people it
+     * excludes.
+     */
     CaseOpenings of(PartnershipId p, String caseId);
 
-    /** The ids of all cases, ended ones too, that a conflict of interest closes to the person. */
+    /**
+     * Returns the ids of all cases, including ended ones, in which the person has a conflict of
+     * interest.
+     */
     List<String> closedTo(PartnershipId p, PersonId person);
 
-    /** Requests that wait for an answer, in cases that open for whoever asks, the oldest first. */
+    /** Returns the pending access requests in cases that the caller has access to, oldest first. */
     List<RequestRow> waiting(PartnershipId p, OpenTo to, int most);
 
-    /** Cases for which no party has been derived yet, the oldest first, at most {@code most}. */
+    /** Returns up to {@code most} cases whose parties have not been projected yet, oldest first. */
     List<String> casesWithout(PartnershipId p, int most);
   }
 
-  /** What is due: one row for each obligation that is open, derived, replaced as a whole. */
+  /**
+   * The deadline projection: one row for each open obligation. A subject's rows are replaced as a
+   * set.
+   */
   interface DueDates {
-    /** Makes these the subject's due rows; writes only those that differ. */
+    /** Replaces a subject's deadlines, writing only the differences. */
     void replace(PartnershipId p, String subject, List<DueRow> rows);
 
-    /** The same for a subject that was begun in this transaction, so that it has none to read. */
+    /**
+     * Inserts the deadlines of a subject created in this transaction, which has no existing rows to
+     * read.
+     */
     void add(PartnershipId p, String subject, List<DueRow> rows);
 
-    /** The subject's due rows, the soonest first. */
+    /** Returns a subject's deadlines, soonest first. */
     List<DueRow> of(PartnershipId p, String subject);
 
-    /** How many due rows there are of these, across the cases that open for whoever asks. */
+    /** Counts the matching deadlines in cases that the caller has access to. */
     long count(PartnershipId p, OpenTo to, DueFilter filter);
 
-    /** The same, of which no more than so many are counted. */
+    /** Like {@link #count}, but stops at {@code most}. */
     long countUpTo(PartnershipId p, OpenTo to, DueFilter filter, long most);
 
     /** The earliest deadline that the user may see in each of these cases, by case id. */
     Map<String, Instant> earliest(PartnershipId p, OpenTo to, List<String> caseIds);
 
     /**
-     * Page {@code number} (from 1) of 25 due rows, the soonest first, with the case reference, of
-     * the cases that open for whoever asks.
+     * Returns page {@code number} (from 1) of 25 deadlines with their case references, soonest
+     * first, in cases that the caller has access to.
      */
     List<DueItem> list(PartnershipId p, OpenTo to, DueFilter filter, int number);
 
-    /** The same without a page: at most {@code most} after so many that come before. */
+    /** Like {@link #list}, but returns up to {@code most} deadlines from offset {@code before}. */
     List<DueItem> next(PartnershipId p, OpenTo to, DueFilter filter, long before, int most);
   }
 
-  /** Who holds what, and the people themselves, derived from the partnership's journal. */
+  /** People and their appointments, a projection of the partnership's journal. */
   interface Appointments {
-    /** Adds the person, or gives them the new name. */
+    /** Inserts a person or updates their details. */
     void know(PartnershipId p, PersonRow person);
 
-    /** Everyone known to the partnership, by person. */
+    /** Returns all the partnership's people, by id. */
     List<PersonRow> people(PartnershipId p);
 
     void appoint(PartnershipId p, AppointmentRow appointment);
 
-    /** All appointments, ended ones too but none that was withdrawn, by id. */
+    /** Returns all appointments by id, including ended ones but not withdrawn ones. */
     List<AppointmentRow> all(PartnershipId p);
 
     List<AppointmentRow> of(PartnershipId p, PersonId person);
 
     /**
-     * Writes how it ends or that it was withdrawn. False when there is no such appointment. What is
-     * held, by whom and from when does not change.
+     * Updates the end or withdrawal of an appointment; its role, holder and start date never
+     * change. Returns false if it does not exist.
      */
     boolean change(PartnershipId p, AppointmentRow appointment);
 
-    /** The partnerships where the person holds or has held anything; the ids and nothing more. */
+    /** Returns the ids of the partnerships in which the person has or had a role. */
     List<PartnershipId> partnershipsOf(PersonId person);
   }
 
-  /** An index of meetings, derived from the journals of bodies. */
+  /** The meetings projection, built from the journals of bodies. */
   interface Meetings {
     void upsert(PartnershipId p, MeetingRow meeting);
 
     Optional<MeetingRow> find(PartnershipId p, String body, String meeting);
 
     /**
-     * Those that start at or after {@code from} and before {@code until}, the earliest first. Their
-     * items are counted as they show to whoever asks: of cases that open for them, and those they
-     * are invited to while the item is open and its meeting's day not over.
+     * Returns the meetings that start at or after {@code from} and before {@code until}, earliest
+     * first. The item count covers only what the caller can see: items for cases they have access
+     * to, and open items they are invited to, until the end of the meeting's day.
      */
     List<MeetingRow> between(PartnershipId p, OpenTo to, Instant from, Instant until);
 
-    /** When each body meets, met or is to meet; what was called off is left out. */
+    /** Returns the past and future meeting times of each body, without cancelled meetings. */
     Map<String, List<Instant>> calendar(PartnershipId p);
 
-    /** Somebody is invited to an item. Again changes nothing. */
+    /** Records an invitation to an agenda item. Idempotent. */
     void invite(PartnershipId p, String body, String meeting, String item, PersonId person);
 
-    /** False when they were not. */
+    /** Removes an invitation. Returns false if there was none. */
     boolean uninvite(PartnershipId p, String body, String meeting, String item, PersonId person);
 
     void upsertItem(PartnershipId p, MeetingItemRow item);
 
     List<MeetingItemRow> items(PartnershipId p, String body, String meeting);
 
-    /** The items that concern a case, each with its meeting. */
+    /** Returns the agenda items about a case, each with its meeting. */
     List<MeetingOfCase> ofCase(PartnershipId p, String caseId);
   }
 
-  /** Requests as such: answers given, refusals, and who read what. */
+  /** Stores data about requests: responses by idempotency key, refusals and the access log. */
   interface Requests {
     Optional<StoredReply> reply(PartnershipId p, PersonId person, String operation, String key);
 
     /**
-     * Keeps the answer beside what it answers.
+     * Stores the response for an idempotency key.
      *
-     * @throws LostRace when the same request was answered meanwhile: the reply is there to be read
+     * @throws LostRace if a concurrent request with the same key finished first; its response can
+     *     then be read
      */
     void keepReply(
         PartnershipId p, PersonId person, String operation, String key, StoredReply reply);
 
     /**
-     * Refusals from before there was a chain of them, the newest first: at most {@code most}, after
-     * so many that are newer.
+     * Returns up to {@code most} refusals that predate the refusal hash chain, newest first,
+     * skipping the {@code newer} most recent.
      */
     List<RefusalRow> unchained(PartnershipId p, int most, long newer);
 
-    /** How many refusals are from before there was a chain of them. */
+    /** Counts the refusals that predate the refusal hash chain. */
     long countUnchained(PartnershipId p);
 
-    /** Keeps it unless one with the same id is there already. */
+    /** Adds an access log entry, unless one with the same id exists. */
     void readBy(PartnershipId p, ReadRow read);
 
-    /** Page {@code number} (from 1) of 25 of those who read this subject, the newest first. */
+    /**
+     * Returns page {@code number} (from 1) of a subject's access log, 25 entries to a page, newest
+     * first.
+     */
     List<ReadRow> reads(PartnershipId p, String subject, int number);
 
-    /** How many rows there are of this subject. */
+    /** Counts a subject's access log entries. */
     long countReads(PartnershipId p, String subject);
   }
 
   /**
-   * Signed heads of a partnership's record, append-only, and what they are made of. The rows of
-   * journals that they rest on are read as hashes only.
+   * Stores the append-only signed tree heads of a partnership's audit trail, with their leaves.
+   * Reads only the hashes of the underlying journal rows.
    */
   interface Heads {
-    /** Every key that heads of this partnership were ever signed with, by id. */
+    /** Returns every key that has signed a tree head of this partnership, by id. */
     List<PublicKeyOf> keys(PartnershipId p);
 
-    /** Adds a key unless it is known. True when it was new. */
+    /** Adds a key if it is not already stored. Returns true if it was new. */
     boolean know(PartnershipId p, PublicKeyOf key, Instant at);
 
     Optional<SignedHead> newest(PartnershipId p);
 
-    /** The next heads after this counter, in order. */
+    /** Returns the tree heads after this counter, in order. */
     List<SignedHead> after(PartnershipId p, long counter, int most);
 
-    /** The leaves as the newest head holds them. */
+    /** Returns the leaves as of the latest tree head. */
     List<Leaf> leaves(PartnershipId p);
 
     /**
-     * Adds a head with the leaves that it holds anew. Its key must be known.
+     * Appends a tree head with its new or changed leaves. Its key must already be stored.
      *
-     * @throws LostRace when there is a head of this counter
+     * @throws LostRace if a tree head with this counter exists
      */
     void append(PartnershipId p, SignedHead head, List<Leaf> anew);
 
-    /** Where a journal ends: its last place and the hash there. */
+    /** The tip of a journal: its last sequence number and hash. */
     record End(String subject, long place, Octets hash) {}
 
-    /** Where each journal ends, by subject. */
+    /** Returns the tip of each journal, ordered by subject. */
     List<End> ends(PartnershipId p);
 
-    /** An entry as a link of its chain. */
+    /** An entry reduced to its link in the hash chain. */
     record Link(long place, Octets previous, Octets hash) {}
 
-    /** The links of some journals, by place; nothing of one that is not there. */
+    /**
+     * Returns the chain links of the given journals, in sequence order. Unknown journals yield
+     * none.
+     */
     Map<String, List<Link>> links(PartnershipId p, List<String> subjects);
 
     /**
-     * Which personal values were erased, each as its subject and its id with a space between.
+     * Lists the erased personal values, each as its subject and id separated by a space.
      *
-     * @param subjects of these journals; empty: of all
+     * @param subjects the journals to search; empty for all
      */
     List<String> erased(PartnershipId p, List<String> subjects);
   }
 
   /**
-   * Jobs that one node at a time may run. They serve all partnerships, so no partnership is named.
+   * Leases that let only one node at a time run a background job. Jobs serve all partnerships, so
+   * there is no tenant argument.
    */
   interface Leases {
     /**
-     * Takes or prolongs the lease. It is free when it has run out by the database's clock, since
-     * the clocks of two nodes differ. True when {@code holder} has it now.
+     * Acquires or renews a lease. Expiry is measured by the database clock, because node clocks
+     * differ. Returns true if {@code holder} now holds it.
      */
     boolean tryLease(String name, String holder, Duration length);
 
-    /** What the database takes for the time. */
+    /** Returns the database's current time. */
     Instant clock();
   }
 
   /**
-   * How often something was asked for that may be asked only so often, on all nodes together. Each
-   * asking takes one out of a bucket that fills with time. A bucket is known by a hash, and is gone
-   * soon after it is full.
+   * Token buckets for rate limits, shared by all nodes. Each request takes a token from a bucket
+   * that refills over time. A bucket is keyed by a hash and is deleted soon after it is full again.
    */
   interface Asked {
     /**
-     * Takes one out of a bucket.
+     * Takes a token from a bucket.
      *
-     * @param holds how many are in it when it is full
-     * @param one how long it takes until one more is in it
-     * @return how long to wait, when there is none in it
+     * @param holds the capacity of the bucket
+     * @param one the time it takes to refill one token
+     * @return how long to wait if the bucket is empty
      */
     Optional<Duration> take(Octets bucket, int holds, Duration one);
 
-    /** Puts one back that was taken for nothing. */
+    /** Returns an unused token to its bucket. */
     void giveBack(Octets bucket, Duration one);
 
-    /** Removes those that are full. How many there were. */
+    /** Deletes full buckets and returns the number deleted. */
     int forget();
   }
 
   /**
-   * How much there is to do behind the pages, for whoever runs the service: of all partnerships
-   * together, so that none is named. Figures only, each by the word for what it counts.
+   * Counts of background work for the operator's monitoring, keyed by kind of work. They cover all
+   * partnerships, so there is no tenant argument.
    */
   interface Totals {
-    /** What waits for its turn. */
+    /** Counts queued work. */
     Map<String, Long> waiting();
 
-    /** What was given up, and waits for somebody. */
+    /** Counts work that has failed permanently and needs attention. */
     Map<String, Long> failed();
   }
 
   /**
-   * Who is signed in on pages. A session belongs to a person, who may serve several partnerships,
-   * so no partnership is named; it says who, and nothing of a case.
+   * Stores web sessions. A session belongs to a person, who may serve several partnerships, so
+   * there is no tenant argument. It holds no case data.
    */
   interface Sessions {
     void begin(SessionRow session);
 
-    /** The session, ended or not. */
+    /** Finds a session, even if it has ended. */
     Optional<SessionRow> find(Octets id);
 
-    /** The person has asked for a page; nothing happens to a session that has ended. */
+    /** Records a page request. Has no effect on an ended session. */
     void seen(Octets id, Instant at);
 
-    /** Ends it and removes its ticket. False when there is none that has not ended. */
+    /**
+     * Ends a session and deletes its ticket. Returns false if it does not exist or has already
+     * ended.
+     */
     boolean end(Octets id, Instant at);
 
-    /** Those of a person that have not been ended, the newest first; some may be past a limit. */
+    /**
+     * Returns a person's sessions that have not been ended, newest first. Some may have timed out.
+     */
     List<SessionRow> open(PersonId person);
 
-    /** Removes those that started before, ended or not. How many there were. */
+    /**
+     * Deletes all sessions started before an instant, ended or not, and returns the number deleted.
+     */
     int forget(Instant startedBefore);
   }
 
-  /** Forms that were sent after a session had ended, for the person who sent them. */
+  /** Stores forms submitted after a session had ended, so that the user can resume them. */
   interface KeptForms {
     void keep(PartnershipId p, KeptFormRow form);
 
-    /** Those of a person that are still kept, the oldest first. */
+    /** Returns a person's unexpired forms, oldest first. */
     List<KeptFormRow> of(PartnershipId p, PersonId person, Instant now);
 
-    /** False when there is none of that id for the person. */
+    /** Deletes a form. Returns false if the person has none with this id. */
     boolean drop(PartnershipId p, PersonId person, String id);
 
-    /** Removes whoever's are no longer kept. How many there were. */
+    /** Deletes the expired forms of all users and returns the number deleted. */
     int dropExpired(PartnershipId p, Instant now);
   }
 }

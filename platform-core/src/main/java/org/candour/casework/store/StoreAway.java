@@ -1,11 +1,11 @@
 package org.candour.casework.store;
 
 /**
- * The database does not answer: it has stopped, hangs, or cannot be reached. It is worth asking
- * again a little later.
+ * Thrown when the database is down, hanging or unreachable. The request may succeed if retried
+ * shortly.
  */
 public final class StoreAway extends RuntimeException {
-  /** After how long it is worth asking again. */
+  /** The suggested delay before a retry, in seconds. */
   public static final int SECONDS = 5;
 
   private static final long serialVersionUID = 1L;
@@ -13,15 +13,17 @@ public final class StoreAway extends RuntimeException {
   private final boolean undone;
 
   /**
-   * @param undone whether it is sure that nothing of the transaction stands: not when the answer to
-   *     its end was lost
+   * Creates the exception.
+   *
+   * @param undone whether the transaction is known to have rolled back; false if the commit
+   *     response was lost
    */
   public StoreAway(Throwable cause, boolean undone) {
     super("the database does not answer", cause);
     this.undone = undone;
   }
 
-  /** Whether it is sure that nothing of the transaction stands. */
+  /** Returns whether the transaction is known to have rolled back. */
   public boolean undone() {
     return undone;
   }

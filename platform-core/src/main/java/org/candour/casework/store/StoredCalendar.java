@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 import org.candour.proof.Octets;
 
 /**
- * A version of a partnership's working calendar: the days that it closes itself, as lines of a day
- * and why, such as {@code 2026-12-24 office closed: staff training}.
+ * A version of a partnership's working calendar: its local closure days, one to a line as a date
+ * and a reason, such as {@code 2026-12-24 office closed: staff training}.
  */
 public record StoredCalendar(int version, Instant recordedAt, Octets body) {
   private static final int DAY = 10;
 
-  /** The days it closes, in order, each with why. */
+  /** Returns the closure days in date order, each with its reason. */
   public Map<LocalDate, String> closures() {
     Map<LocalDate, String> closures = new TreeMap<>();
     body.utf8()
@@ -26,7 +26,7 @@ public record StoredCalendar(int version, Instant recordedAt, Octets body) {
     return closures;
   }
 
-  /** The version after this one, which closes these days. */
+  /** Returns the next version, with these closure days. */
   public StoredCalendar next(Instant at, Map<LocalDate, String> closures) {
     String lines =
         new TreeMap<>(closures)

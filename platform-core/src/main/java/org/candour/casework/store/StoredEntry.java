@@ -7,20 +7,19 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * One journal entry as stored.
+ * A journal entry as stored.
  *
- * @param subject the 26-character id of the case, body, audit or partnership whose journal it is
- * @param subjectKind what the subject is ("case", "body", "partnership"); the same for the whole
- *     journal
- * @param place 1 for the first entry, without a gap
- * @param kind what kind of entry
- * @param format how the content is written, so that old content can be read for ever
- * @param happenedFrom when it happened, or the start of the day when only the day is known
- * @param happenedDay the day, when no more than the day is known
- * @param framework the framework version that judged it
- * @param calendar the calendar version that it was judged with
+ * @param subject the 26-character id of the case, body, audit or partnership that owns the journal
+ * @param subjectKind the kind of subject ("case", "body", "partnership"), constant within a journal
+ * @param place the sequence number, from 1 and without gaps
+ * @param kind the event type
+ * @param format the serialisation format version, so that old content stays readable
+ * @param happenedFrom when the event occurred, or the start of the day if only the date is known
+ * @param happenedDay the date, if only the date is known
+ * @param framework the framework version it was validated against
+ * @param calendar the calendar version it was validated with
  * @param content the bytes that are hashed
- * @param previous the hash of the entry before it
+ * @param previous the hash of the previous entry
  */
 public record StoredEntry(
     String subject,

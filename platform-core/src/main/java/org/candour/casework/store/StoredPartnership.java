@@ -3,5 +3,5 @@ package org.candour.casework.store;
 import java.time.Instant;
 import org.candour.tenancy.PartnershipId;
 
-/** A partnership that has been opened on this service. */
+/** A partnership (tenant) registered on this service. */
 public record StoredPartnership(PartnershipId id, String name, Instant openedAt) {}

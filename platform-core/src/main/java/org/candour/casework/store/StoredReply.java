@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.candour.proof.Octets;
 
 /**
- * The answer given to a request with an idempotency key. The same key with another {@code
- * requestHash} is another request, which the caller refuses.
+ * The stored response to a request with an idempotency key. The same key with a different {@code
+ * requestHash} is a different request, which the caller rejects.
  */
 public record StoredReply(Octets requestHash, int status, Octets body, Instant at) {}

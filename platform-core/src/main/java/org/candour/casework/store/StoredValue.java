@@ -5,8 +5,7 @@ import java.util.Optional;
 import org.candour.proof.Octets;
 
 /**
- * A personal value that a journal entry commits to. Salt and content are there until the value is
- * erased, and go together.
+ * A personal value that a journal entry commits to. Erasure removes its salt and content together.
  */
 public record StoredValue(
     String id,

@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.candour.tenancy.PersonId;
 
 /**
- * Somebody is recorded as having been at a meeting, and has not said whether that is right.
+ * A recorded meeting attendance that the person has not yet confirmed or disputed.
  *
- * @param place the entry of the case that rests on the meeting
+ * @param place the sequence number of the case entry that relies on the meeting
  * @param at when it was recorded
- * @param waits whether it counts only once it is confirmed
+ * @param waits whether it counts only after confirmation
  */
 public record ToConfirmRow(String caseId, PersonId person, long place, Instant at, boolean waits) {}

@@ -1,4 +1,7 @@
-/** The port to what is kept, and its rows. Knows bytes and names, not what an entry says. */
+/**
+ * Repository interfaces and their row types. They deal in bytes and identifiers and do not
+ * interpret the content of entries.
+ */
 @NullMarked
 package org.candour.casework.store;
 

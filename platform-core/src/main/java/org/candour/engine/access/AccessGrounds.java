@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.candour.engine.progress.WhenRead;
 
 /**
- * Whether a case opens for somebody. It is closed without a ground, and then says nothing of why.
+ * Whether a person has access to a case, and why. A denial has no reasons and explains nothing.
  *
- * @param open whether it opens
- * @param grounds each of which opens it
+ * @param open whether access is granted
+ * @param grounds the reasons for access, each sufficient by itself
  */
 public record AccessGrounds(boolean open, List<Ground> grounds) {
   public AccessGrounds {
     grounds = WhenRead.orCopy(grounds);
   }
 
-  /** It opens where there is any. */
+  /** Grants access if there is at least one reason. */
   public AccessGrounds(List<Ground> grounds) {
     this(!grounds.isEmpty(), grounds);
   }
@@ -25,17 +25,20 @@ public record AccessGrounds(boolean open, List<Ground> grounds) {
     return new AccessGrounds(List.of());
   }
 
-  /** Whether it opens by what somebody does for the partnership, and not by taking part in it. */
+  /**
+   * Returns whether access comes from a partnership-wide post rather than from taking part in the
+   * case.
+   */
   public boolean byOffice() {
     return grounds.stream().anyMatch(Ground::office);
   }
 
   /**
-   * One ground.
+   * A reason for access.
    *
-   * @param says in words, without naming anybody
-   * @param office whether it is a post of the business unit or of the scrutineer
-   * @param until the last day; empty: it runs on
+   * @param says its description, which names no person
+   * @param office whether it is a business unit or scrutineer post
+   * @param until the last day it applies; empty if open-ended
    */
   public record Ground(String says, boolean office, Optional<LocalDate> until) {}
 }

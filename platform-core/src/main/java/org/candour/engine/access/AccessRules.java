@@ -29,9 +29,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * For whom a case opens. Nobody opens it without a ground: a post of the business unit or of the
- * scrutineer; a post or a seat that one of its reviews has to do with; taking part in it for an
- * agency; or a request that was granted. A conflict of interest beats every ground.
+ * Decides who has access to a case.
+ *
+ * <p>Access needs a reason: a business unit or scrutineer post, a post or seat involved in one of
+ * the case's reviews, taking part for an agency, or a granted request. A conflict of interest
+ * overrides every reason.
  */
 public record AccessRules(CaseFile caseFile, Assessment whole) {
 
@@ -42,7 +44,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
         || caseFile.held(whole.about()).heldBy(person, day).isEmpty()) {
       return AccessGrounds.closed();
     }
-    // an office opens it, so on what other grounds is for whoever reads them
+    // A partnership-wide post settles access, so compute the list of reasons only if it is read.
     Authority authority =
         Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
     return authority.office(person).isPresent()
@@ -62,7 +64,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
           }
         };
     now(record).forEach(opens);
-    if (grounds.isEmpty()) { // it takes another assessment
+    if (grounds.isEmpty()) { // checked last, as it needs a second assessment
       new FormerOpenings(caseFile).all().forEach(opens);
     }
     return List.copyOf(grounds.values());
@@ -140,7 +142,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
         .toList();
   }
 
-  /** Whom it concerns now, and who may open it on request. */
+  /** Returns the case's current parties, including people granted access on request. */
   private Collection<Party> now(AccessRecord record) {
     Map<String, Party> all = new LinkedHashMap<>();
     AgencyParties agencies = new AgencyParties(caseFile, whole, record);
@@ -185,7 +187,8 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   }
 
   /**
-   * The seats that every case has go by the body, the others one by one where this case has them.
+   * Unconditional seats share the body's party code. Conditional seats that apply to this case each
+   * have their own.
    */
   private Stream<Party> body(String id, Concern concern) {
     Constitution its = concern.framework().bodies().get(id);

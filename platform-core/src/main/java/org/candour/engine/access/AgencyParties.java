@@ -20,9 +20,11 @@ import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
 
 /**
- * For whom a case opens of an agency that it has to do with: for its contact there and those whom
- * the contact names. As long as no contact is set, others stand in for it ({@link Standing}), who
- * are all of its people only where something is asked of it and nobody else is there to answer.
+ * Determines who at an involved agency has access to a case: its contact for the case and the
+ * people whom the contact names.
+ *
+ * <p>Until a contact is set, others stand in (see {@link Standing}). That extends to all the
+ * agency's people only if something is requested of it and there is no one else to respond.
  */
 record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
 
@@ -60,7 +62,7 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
         .orElseGet(() -> Parties.asked(agency));
   }
 
-  /** The body that decides on a review. */
+  /** Returns the body that decides a review. */
   static Stream<String> decides(ReviewType type) {
     return type.steps().stream()
         .filter(Step.Decision.class::isInstance)
@@ -75,7 +77,10 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
         : owner instanceof Owner.ChairOf it ? Stream.of(it.body()) : Stream.empty();
   }
 
-  /** Whoever referred the case for their agency. The business unit refers for others. */
+  /**
+   * Returns the people who referred the case for their own agency. The business unit refers on
+   * behalf of others and is left out.
+   */
   Stream<Party> referrers() {
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
         .filter(known -> known.stands() && known.what() instanceof ReviewOpened)

@@ -15,7 +15,7 @@ import org.candour.framework.History;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Which parties somebody is of for an agency of theirs. */
+/** Determines the party codes that a person has through one of their agencies. */
 record AgencyStanding(History frameworks, Appointments all, Authority authority, PersonId person) {
 
   List<String> in(String agency) {
@@ -49,9 +49,7 @@ record AgencyStanding(History frameworks, Appointments all, Authority authority,
         .toList();
   }
 
-  /**
-   * A body's members of an agency stand in for it, or all of its people where it has none there.
-   */
+  /** An agency's members of the body stand in for it. If it has none there, all its people do. */
   private boolean standsIn(
       String agency, Optional<Body> body, Framework framework, StandIns standIns) {
     return body.map(

@@ -18,8 +18,8 @@ import org.candour.pathway.Paper;
 import org.candour.pathway.Step;
 
 /**
- * What a paper puts together, from the entries of a journal that stand: the whole journal, or as
- * much of it as somebody may see.
+ * Compiles a paper's content from the effective entries of a journal, either the whole journal or
+ * the part that one user may see.
  */
 public record Drawing(Paper paper, ReviewStanding review, List<Entry> journal, Instant at) {
   static Stream<KnownEntry> entries(ReviewStanding review, List<Entry> journal, Instant at) {
@@ -35,12 +35,12 @@ public record Drawing(Paper paper, ReviewStanding review, List<Entry> journal, I
         .toList();
   }
 
-  /** The answers that it is drawn from, by when they were given. */
+  /** Returns the entries that the paper is compiled from, in order of occurrence. */
   public List<Drawn> drawn() {
     return entries().stream().map(this::drawn).toList();
   }
 
-  /** The entries that it puts in one order, the earliest first; empty when it merges none. */
+  /** Returns the rows that the paper merges, earliest first, or empty if it merges none. */
   public Optional<Merged> merged() {
     return paper.merges().map(merge -> Merged.of(merge, paper.merged(review.type()), entries()));
   }
@@ -57,7 +57,7 @@ public record Drawing(Paper paper, ReviewStanding review, List<Entry> journal, I
         lines(step, known.what()));
   }
 
-  /** What stands in the order of all stands in no single answer as well. */
+  /** A question shown in the merged table is not repeated under each entry. */
   private boolean isMerged(String question) {
     return paper.merges().filter(merge -> merge.question().equals(question)).isPresent();
   }

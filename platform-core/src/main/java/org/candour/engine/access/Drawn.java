@@ -16,13 +16,13 @@ import org.candour.pathway.Step;
 import org.candour.time.When;
 
 /**
- * One entry that a paper is drawn from.
+ * An entry that a paper is compiled from.
  *
- * @param place of the entry
- * @param step {@code referral} for the referral
- * @param agency whose it is, where each involved agency owes one
- * @param cameTo the answer, option or outcome that was chosen, in words
- * @param lines its answers in words, in the order they were asked
+ * @param place the entry's sequence number
+ * @param step the step id, or {@code referral} for the referral
+ * @param agency the agency that gave it, if each involved agency owes one
+ * @param cameTo the label of the chosen answer, option or outcome
+ * @param lines its answers as text, in question order
  */
 public record Drawn(
     long place,
@@ -37,12 +37,12 @@ public record Drawn(
   }
 
   /**
-   * A question and its answer, in words.
+   * A question and its answer, as text.
    *
-   * @param entries those of a chronology, of which the words tell only how long it is
+   * @param entries the rows of a chronology, for which the text gives only the count
    */
   public record Line(String label, String words, Optional<Merged> entries) {
-    /** An answer that is said whole. */
+    /** Creates a line whose text is the complete answer. */
     public Line(String label, String words) {
       this(label, words, Optional.empty());
     }
@@ -78,7 +78,7 @@ public record Drawn(
         : what instanceof ReviewOpened ? Optional.of(Paper.REFERRAL) : Optional.empty();
   }
 
-  /** What was chosen, as the step calls it. */
+  /** Returns the step's label for the chosen answer, option or outcome. */
   static Optional<String> cameTo(Happening what, Optional<Step> step) {
     if (what instanceof StepDone done && step.orElse(null) instanceof Step.Obligation duty) {
       return done.answer()

@@ -10,13 +10,15 @@ import org.candour.engine.progress.CaseFile;
 import org.candour.framework.History;
 
 /**
- * Cases once opened for everybody who held something of an agency that they had to do with. What
- * was open to somebody when that ended stays open to them, as long as they are of that agency: for
- * those who were of it then, and for what the case had to do with then.
+ * Preserves access granted under the legacy rule that gave everyone at an involved agency access to
+ * a case.
+ *
+ * <p>People who had such access when the rule ended retain it while they remain at that agency. It
+ * covers only the people and agency involvements of that time.
  */
 record FormerOpenings(CaseFile caseFile) {
 
-  /** Until when that was so in a partnership; empty where it never was. */
+  /** Returns when the legacy rule ended in a partnership, or empty if it never applied. */
   static Optional<Instant> until(History frameworks) {
     return frameworks.everybodyUntil();
   }

@@ -17,12 +17,13 @@ import org.candour.time.When;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries of several answers in one order, the earliest first. What has no date stands last, and
- * what has the same date stands as the agencies answered.
+ * The rows of several answers merged into one table, earliest first. Undated rows come last, and
+ * rows with the same date stay in the order in which the agencies answered.
  *
- * @param columns what is told of each, but whose it is
- * @param empty how many answers hold no entries: they were erased, or said to be not known or none
- * @param by the number of the column, from 0, by which they stand
+ * @param columns the column headings, apart from the agency
+ * @param empty the number of answers without rows, because they were erased or answered "not known"
+ *     or "none"
+ * @param by the index of the sort column, from 0
  */
 public record Merged(List<String> columns, int by, int empty, List<Line> lines) {
   public Merged {
@@ -31,11 +32,11 @@ public record Merged(List<String> columns, int by, int empty, List<Line> lines) 
   }
 
   /**
-   * One entry.
+   * A row.
    *
-   * @param agency whose it is; empty where no agency answered for itself
-   * @param when the date by which it stands here; empty when it has none
-   * @param cells one for each column, in words
+   * @param agency the agency that supplied it; empty if it was not an agency's own answer
+   * @param when the date it is sorted by; empty if undated
+   * @param cells the text of each column
    */
   public record Line(Optional<String> agency, Optional<When> when, List<String> cells) {
     public Line {
@@ -43,7 +44,7 @@ public record Merged(List<String> columns, int by, int empty, List<Line> lines) 
     }
   }
 
-  /** One chronology by itself. */
+  /** Builds the table of a single chronology. */
   static Merged of(Field asked, Value.Rows rows) {
     Paper.Merge merge = new Paper.Merge(asked.id(), Chronology.DAY);
     return new Merged(
@@ -85,7 +86,7 @@ public record Merged(List<String> columns, int by, int empty, List<Line> lines) 
         parts.stream().map(Part::field).map(part -> words(part, row.get(part.id()))).toList());
   }
 
-  /** A date that is known in part stands where its first day would. */
+  /** A partial date sorts as its first possible day. */
   private static Optional<When> when(Value value) {
     return value.moment().or(() -> value.knownDay().map(day -> new On(day.first())));
   }

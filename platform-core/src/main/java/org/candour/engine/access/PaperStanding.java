@@ -8,13 +8,13 @@ import org.candour.pathway.Paper;
 import org.candour.rule.Reason;
 
 /**
- * A paper of a review in a case, for one person.
+ * The status of a review's paper for one person.
  *
- * @param review the id of the review it belongs to
- * @param drawnFrom what its answers come from, in words
- * @param seenBy who may see it, in words; empty: the framework does not say
- * @param draftUntil the step until which it is a draft, in words; empty: it is none now
- * @param against why this person may not see it; empty: they may
+ * @param review the review id
+ * @param drawnFrom descriptions of the steps that its answers come from
+ * @param seenBy descriptions of who may see it; empty if the framework does not say
+ * @param draftUntil the step until which it is a draft; empty if it is not a draft
+ * @param against the reasons why this person may not see it; empty if they may
  */
 public record PaperStanding(
     String review,
@@ -29,7 +29,10 @@ public record PaperStanding(
     against = List.copyOf(against);
   }
 
-  /** Whether a paper is still a draft: what ends that has not been done, and may still be. */
+  /**
+   * Returns whether a paper is still a draft: the step that finalises it is incomplete and still
+   * applies.
+   */
   static boolean isDraft(ReviewStanding review, Paper paper) {
     return paper
         .draftUntil()

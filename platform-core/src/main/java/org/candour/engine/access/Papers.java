@@ -22,23 +22,23 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Who may see the papers of one review. */
+/** Decides who may see the papers of one review. */
 public record Papers(
     CaseFile caseFile, Framework framework, Assessment now, ReviewStanding review, Instant at) {
-  /** The paper of this id, if it belongs to this type of review. */
+  /** Finds a paper by id, if it belongs to this review type. */
   public Optional<Paper> named(String id) {
     return Optional.ofNullable(framework.papers().get(id))
         .filter(paper -> paper.review().equals(review.type().id()));
   }
 
-  /** The papers of this type of review, in the order of the framework. */
+  /** Returns the papers of this review type, in framework order. */
   List<Paper> all() {
     return framework.papers().values().stream()
         .filter(paper -> paper.review().equals(review.type().id()))
         .toList();
   }
 
-  /** Those that are drafts now, by id. */
+  /** Returns the ids of the papers that are currently drafts. */
   public Set<String> drafts() {
     return all().stream()
         .filter(paper -> PaperStanding.isDraft(review, paper))
@@ -46,7 +46,10 @@ public record Papers(
         .collect(Collectors.toSet());
   }
 
-  /** Why this person may not see it; empty when they may, or the framework does not say. */
+  /**
+   * Returns the reasons why this person may not see a paper; none if they may, or if the framework
+   * does not say.
+   */
   public List<Reason> maySee(Paper paper, PersonId person) {
     Authority authority = Authority.at(at, caseFile.frameworks(), caseFile.appointments());
     Owner.Seats seats = authority.seats(framework, now.facts());
@@ -72,7 +75,7 @@ public record Papers(
     return review.step(step).flatMap(StepStanding::met).isPresent();
   }
 
-  /** Whether they did it, or somebody of their agency did where each agency owes it. */
+  /** Returns whether the person completed the step, or their agency did if each agency owes it. */
   private boolean doneBy(String step, PersonId person) {
     Set<String> agencies = caseFile.held(at).agenciesOf(person, Civil.dayOf(at));
     return entries()
@@ -115,7 +118,7 @@ public record Papers(
     return "“" + review.type().step(step).map(Step::name).orElse(step) + "”";
   }
 
-  /** What it puts together. */
+  /** Returns the compiler for a paper's content. */
   public Drawing drawing(Paper paper) {
     return new Drawing(paper, review, caseFile.journal(), at);
   }

@@ -25,14 +25,14 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
   }
 
   /**
-   * One party.
+   * A party to a case.
    *
-   * @param code {@code post:}, {@code body:}, {@code seat:}, {@code person:}, or one of an agency:
-   *     {@code contact:} and {@code answers:} with a person, {@code contact:} and {@code asked:}
-   *     for those who stand in, {@code agency:} for everybody as it was once; a body or a seat with
-   *     the version of the framework that says who sits there
-   * @param why it concerns them, in words
-   * @param until the last day on which it does; empty: it runs on
+   * @param code starts with {@code post:}, {@code body:}, {@code seat:} or {@code person:}; or, for
+   *     an agency, {@code contact:} or {@code answers:} with a person, {@code contact:} or {@code
+   *     asked:} for stand-ins, and {@code agency:} for legacy agency-wide access. Body and seat
+   *     codes include the framework version that defines the membership
+   * @param why a description of the party's involvement
+   * @param until the last day it applies; empty if open-ended
    */
   public record Party(String code, String why, Optional<LocalDate> until) {
     boolean on(LocalDate day) {
@@ -40,7 +40,7 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
     }
   }
 
-  /** The codes of those who stand in for an agency, as long as no contact is set for it. */
+  /** Returns the codes of an agency's stand-ins, which apply until a contact is set. */
   public Set<String> standInsFor(String agency) {
     return all.stream()
         .map(Party::code)
@@ -56,32 +56,41 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
     return "post:" + post;
   }
 
-  /** Everybody who held something of an agency when that alone opened a case. */
+  /** The code for everyone who had a role at an agency while that alone gave access. */
   static String agency(String agency) {
     return "agency:" + agency;
   }
 
-  /** The contact of an agency in a case, as long as they are of it. */
+  /** The code for an agency's contact in a case, valid while they remain at the agency. */
   public static String contact(String agency, PersonId person) {
     return contact(agency) + "/" + person.value();
   }
 
-  /** Somebody who answers for an agency in a case, as long as they are of it. */
+  /**
+   * The code for a person who represents an agency in a case, valid while they remain at the
+   * agency.
+   */
   static String answers(String agency, PersonId person) {
     return "answers:" + agency + "/" + person.value();
   }
 
-  /** Whoever holds the policy's contact post for an agency. */
+  /** The code for the holders of the policy's contact post at an agency. */
   static String contact(String agency) {
     return "contact:" + agency;
   }
 
-  /** Who stands in for an agency without a contact post, where no body decides. */
+  /**
+   * The code for the stand-ins of an agency without a contact post, when no body decides the
+   * review.
+   */
   static String asked(String agency) {
     return "asked:" + agency;
   }
 
-  /** The same where this body decides: its members of that agency, if there are any. */
+  /**
+   * The code for the stand-ins when this body decides the review: its members from that agency, if
+   * there are any.
+   */
   static String asked(String agency, String body, int version) {
     return asked(agency) + "/" + body + "@" + version;
   }

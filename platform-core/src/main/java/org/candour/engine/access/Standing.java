@@ -16,11 +16,11 @@ import org.candour.framework.History;
 import org.candour.tenancy.PersonId;
 
 /**
- * Where somebody stands in a partnership at a moment, as it bears on which cases open for them.
+ * A person's roles in a partnership at an instant, as far as they determine case access.
  *
- * @param everyCase by what they open every case that is not kept from them: the name of their post
- *     in the business unit, or of the scrutineer's; empty: they open only what concerns them
- * @param parties the codes of the parties they are of
+ * @param everyCase the name of the business unit or scrutineer post that gives access to every case
+ *     they are not excluded from; empty if they have access only to cases they are a party to
+ * @param parties the codes of the parties that they belong to
  */
 public record Standing(
     PersonId person, LocalDate day, Optional<String> everyCase, Set<String> parties) {
@@ -36,7 +36,7 @@ public record Standing(
     parties.add(Parties.person(person));
     authority.postsOf(person).forEach(post -> parties.add(Parties.post(post)));
     if (!authority.scrutinises(person)) {
-      // whoever scrutinises speaks for no agency, whichever employs them
+      // A scrutineer represents no agency, whichever one employs them.
       AgencyStanding its = new AgencyStanding(frameworks, all, authority, person);
       appointments.agenciesOf(person, day).forEach(a -> its.in(a).forEach(parties::add));
     }
@@ -52,7 +52,7 @@ public record Standing(
     return new Standing(person, day, authority.office(person), parties);
   }
 
-  /** A seat that every case has stands for the whole body. */
+  /** An unconditional seat uses the code of the whole body. */
   private static String code(Constitution its, Seat seat, Framework framework) {
     return seat.onlyWhen().isEmpty()
         ? Parties.body(its.body().id(), framework.version())

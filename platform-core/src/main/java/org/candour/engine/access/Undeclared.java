@@ -14,9 +14,8 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * What somebody has still to declare before the papers of a case are shown to them, by the
- * framework in force. Whoever opens the case for the partnership, and takes no part in it, is not
- * asked.
+ * Finds the declarations that a person must still make, under the framework in force, before seeing
+ * a case's papers. People with partnership-wide access do not take part in the case and are exempt.
  */
 public final class Undeclared {
   private Undeclared() {}
@@ -43,7 +42,10 @@ public final class Undeclared {
         .toList();
   }
 
-  /** How a conflict of interest was dealt with is in the record: nobody is to say there is none. */
+  /**
+   * The handling of a conflict of interest is in the audit trail, so the person is not asked to
+   * declare that there is none.
+   */
   private static boolean dealtWith(PersonId person, CaseFile caseFile) {
     return KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
         .filter(KnownEntry::stands)

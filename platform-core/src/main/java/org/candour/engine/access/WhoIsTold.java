@@ -26,12 +26,13 @@ import org.candour.pathway.Owner;
 import org.candour.tenancy.PersonId;
 
 /**
- * The people who are meant where a policy says that somebody is told of a review. Of an agency it
- * is whoever answers for it in the case. Nobody with a conflict of interest is ever meant.
+ * Resolves a recipient named in the policy to the people to notify about a review. An agency
+ * resolves to its representatives in the case. People with a conflict of interest are always left
+ * out.
  */
 public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding review) {
 
-  /** None of somebody outside the service. */
+  /** Returns the people to notify; none for a recipient outside the service. */
   public Set<PersonId> people(Owner told) {
     Set<PersonId> kept = access().excluded().keySet();
     return meant(told)
@@ -39,7 +40,7 @@ public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding revi
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** By name, whom of them there is nobody here for. */
+  /** Returns the names of the recipients for which the service has no one to notify. */
   public List<String> otherwise(Owner told) {
     Optional<Framework> version = caseFile.frameworks().version(review.version());
     Set<PersonId> kept = access().excluded().keySet();
@@ -54,13 +55,13 @@ public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding revi
     if (agencies.isEmpty()) {
       return people(told).isEmpty() ? List.of(told.name()) : List.of();
     }
-    return agencies.get().stream() // of none where no agency is involved
+    return agencies.get().stream() // empty if no agency is involved
         .filter(agency -> answering(agency).allMatch(kept::contains))
         .map(agency -> version.orElseThrow().register().agencyName(agency))
         .toList();
   }
 
-  /** Whether each agency is to have somebody of its own in that post. */
+  /** Returns whether every agency must have its own holder of the post. */
   private static boolean inEvery(Owner.HolderOf told, Framework version) {
     return Optional.ofNullable(version.posts().get(told.post())).filter(Post::inEvery).isPresent();
   }
@@ -105,7 +106,7 @@ public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding revi
     return authority.held().on(authority.day()).map(Appointment::person).distinct().filter(which);
   }
 
-  /** Empty where it is no agency that is told. */
+  /** Returns the agencies that a recipient refers to, or empty if it is not an agency. */
   private Optional<Set<String>> agencies(Owner told, Framework version) {
     if (told instanceof Owner.OfAgency it) {
       return Optional.of(Set.of(it.agency()));
@@ -130,8 +131,8 @@ public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding revi
   }
 
   /**
-   * Its contact in the case; where none is set, whoever holds the policy's contact post; where
-   * nobody does, those of it for whom the case opens.
+   * Returns the agency's contact in the case; failing that, the holders of the policy's contact
+   * post; failing that, its people with access to the case.
    */
   private Stream<PersonId> answering(String agency) {
     Authority authority = authority();
@@ -154,7 +155,10 @@ public record WhoIsTold(CaseFile caseFile, Assessment whole, ReviewStanding revi
         : standIns.stream();
   }
 
-  /** Whoever referred it for their agency, as long as they are there; else who answers for it. */
+  /**
+   * Returns the referrer while they still represent their agency, otherwise the agency's
+   * representatives.
+   */
   private Stream<PersonId> referrers() {
     Authority authority = authority();
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()

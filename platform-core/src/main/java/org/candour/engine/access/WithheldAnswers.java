@@ -31,9 +31,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * The answers of a case that one person may not see, since they are drawn into a paper that is for
- * others, or not for them yet. The entries stay, without those answers: that something was done,
- * and when, is no paper. Facts of the case are none either.
+ * Redacts the answers in a case that one person may not see, because they feed a paper that is
+ * restricted to others or not yet available to them.
+ *
+ * <p>The entries remain without those answers: that something was done, and when, is not
+ * restricted. Nor are the facts of the case.
  */
 final class WithheldAnswers {
   private final CaseFile caseFile;
@@ -91,17 +93,17 @@ final class WithheldAnswers {
     return shared;
   }
 
-  /** Every paper of the case, and whether it is for this person. */
+  /** Returns every paper of the case, with whether this person may see it. */
   List<PaperStanding> papers() {
     return List.copyOf(papers);
   }
 
-  /** Why something is withheld; nothing when nothing is. */
+  /** Returns the reasons for redaction; empty if nothing is withheld. */
   List<Reason> reasons() {
     return hidden.isEmpty() ? List.of() : reasons.stream().distinct().toList();
   }
 
-  /** The entries, without the answers that are withheld. */
+  /** Returns the journal with the withheld answers removed. */
   List<Entry> shown(List<Entry> journal, Set<Long> places) {
     return journal.stream()
         .map(entry -> places.contains(entry.place()) ? without(entry) : entry)
@@ -117,7 +119,9 @@ final class WithheldAnswers {
         without(entry.verdict()));
   }
 
-  /** A mark may quote an answer, and tells by its rule which question was put. */
+  /**
+   * Redacts flags too: a flag may quote an answer, and its rule reveals which question was asked.
+   */
   private static Verdict without(Verdict verdict) {
     return new Verdict(
         verdict.effective(),
@@ -133,7 +137,7 @@ final class WithheldAnswers {
         mark.kind(), Optional.empty(), "What this mark says is withheld with the answers.");
   }
 
-  /** How a duty was answered goes with the rest of the answer. */
+  /** The response chosen for a duty is redacted with the rest of the answers. */
   private static Happening without(Happening what) {
     if (what instanceof FileAttached file) {
       return file.withheld();
@@ -143,7 +147,7 @@ final class WithheldAnswers {
         : what.answering(Map.of());
   }
 
-  /** A review without how duties were answered of which the answers are withheld. */
+  /** Returns the review without the responses to duties whose answers are withheld. */
   ReviewStanding shown(ReviewStanding review, Set<Long> places) {
     return hidden.isEmpty()
         ? review
@@ -158,7 +162,7 @@ final class WithheldAnswers {
         : step;
   }
 
-  /** The places of entries of which answers are withheld, those that correct them among them. */
+  /** Returns the sequence numbers of the entries to redact, including their corrections. */
   Set<Long> places(List<Entry> journal) {
     Set<Long> places = new HashSet<>();
     Set<Long> takenBack = takenBack();
@@ -174,8 +178,8 @@ final class WithheldAnswers {
   }
 
   /**
-   * Returns that were taken back, and files that were taken out of one: the panel is not to read
-   * them, not even in the case as it was known before.
+   * Returns withdrawn returns and files removed from a return. The panel must not read them, even
+   * in a historical view of the case.
    */
   private Set<Long> takenBack() {
     return seesAll
@@ -191,8 +195,8 @@ final class WithheldAnswers {
   }
 
   /**
-   * A referral without effect began no review, so nothing says who may see that review's papers.
-   * Its answers are for those alone who see everything.
+   * A referral without effect started no review, so no rule says who may see that review's papers.
+   * Its answers are shown only to people who see everything.
    */
   private boolean isLost(Entry entry) {
     return !seesAll
@@ -211,7 +215,7 @@ final class WithheldAnswers {
         && !paper.seenBy().isEmpty();
   }
 
-  /** What an agency attaches to its return is for the agency alone until the return is sent. */
+  /** A file attached to a return is visible only to the agency until the return is submitted. */
   private boolean notSent(Entry entry) {
     return entry.what() instanceof FileAttached file
         && file.agency().filter(agency -> !authority.speaksFor(person, agency)).isPresent()
@@ -235,7 +239,7 @@ final class WithheldAnswers {
         .orElse(false);
   }
 
-  /** What somebody said themself, or their agency, is no secret to them. */
+  /** People can always see their own answers and those of their agency. */
   private boolean own(Entry entry) {
     return entry.stamp().by().person().equals(person)
         || agencyOf(entry.what()).map(agencies::contains).orElse(false);

@@ -1,4 +1,7 @@
-/** For whom a case opens, and what of it is shown to whom. */
+/**
+ * Access control in the engine: who has access to a case, and which parts of it each person may
+ * see.
+ */
 @NullMarked
 package org.candour.engine.access;
 

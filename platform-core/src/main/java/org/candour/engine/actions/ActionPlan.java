@@ -16,7 +16,7 @@ import org.candour.journal.Happening.ActionReported;
 import org.candour.journal.Happening.Recommended;
 import org.candour.journal.OnAction;
 
-/** What the reviews of a case recommend, and every action that was agreed, each as it stands. */
+/** The recommendations of a case's reviews, and the current status of every agreed action. */
 public record ActionPlan(List<Recommendation> recommendations, List<ActionStanding> actions) {
   private static final ActionPlan NONE = new ActionPlan(List.of(), List.of());
 
@@ -28,17 +28,17 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStandi
   /**
    * A recommendation.
    *
-   * @param place the entry that made it
+   * @param place the sequence number of the entry that made it
    */
   public record Recommendation(
       String recommendation, long place, String review, Optional<String> step, Value text) {}
 
-  /** There is none. */
+  /** Returns the empty plan. */
   public static ActionPlan none() {
     return NONE;
   }
 
-  /** As the entries of a case say, which are in order. */
+  /** Builds the plan from a case's entries, which must be in order. */
   public static ActionPlan of(List<KnownEntry> journal) {
     Map<String, Recommendation> recommendations = new LinkedHashMap<>();
     Map<String, ActionStanding> actions = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStandi
             ((OnAction) what).action(), (id, before) -> after(before, known, what));
       }
     }
-    // one that was withdrawn leaves its actions
+    // Actions survive the withdrawal of their recommendation.
     actions.replaceAll((id, its) -> its.answeringOneOf(recommendations.keySet()));
     return recommendations.isEmpty() && actions.isEmpty()
         ? NONE
@@ -96,7 +96,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStandi
     return actions.stream().filter(one -> one.action().equals(id)).findFirst();
   }
 
-  /** The same if it came from this review, as what is attached to it is kept. */
+  /** Finds an action only if it came from this review, which is how its attachments are stored. */
   public Optional<ActionStanding> action(String id, String review) {
     return action(id).filter(its -> its.review().equals(review));
   }
@@ -105,12 +105,14 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStandi
     return recommendations.stream().filter(one -> one.recommendation().equals(id)).findFirst();
   }
 
-  /** The actions that answer a recommendation; without one those that answer none. */
+  /**
+   * Returns the actions that respond to a recommendation or, if it is empty, those that respond to
+   * none.
+   */
   public List<ActionStanding> answering(Optional<String> recommendation) {
     return actions.stream().filter(one -> one.recommendation().equals(recommendation)).toList();
   }
 
-  /** Whether there is nothing in it. */
   public boolean isEmpty() {
     return recommendations.isEmpty() && actions.isEmpty();
   }

@@ -12,12 +12,12 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * An action as it stands.
+ * The current status of an action.
  *
- * @param place the entry by which it was agreed
- * @param what what is to be done
+ * @param place the sequence number of the entry that agreed it
+ * @param what the description of the action
  * @param agreed when it was agreed
- * @param said what was reported of it and answered since, in order
+ * @param said the progress reports and responses since then, in order
  */
 public record ActionStanding(
     String action,
@@ -36,12 +36,12 @@ public record ActionStanding(
     said = List.copyOf(said);
   }
 
-  /** How far it has come. */
+  /** The progress of an action. */
   public enum State {
-    /** Nobody has reported anything yet. */
+    /** No progress has been reported yet. */
     AGREED("Not started"),
     UNDER_WAY("Under way"),
-    /** Until the business unit has looked at it. */
+    /** Awaiting review by the business unit. */
     DONE("Reported as done"),
     CANNOT("Reported as not possible"),
     ACCEPTED("Done"),
@@ -53,26 +53,26 @@ public record ActionStanding(
       this.words = words;
     }
 
-    /** For people. */
+    /** Returns the display label. */
     public String words() {
       return words;
     }
 
-    /** Whether its owner still has something to do. */
+    /** Returns whether the owner still has work to do. */
     public boolean isOpen() {
       return this == AGREED || this == UNDER_WAY;
     }
 
-    /** Whether the business unit has to look at what was reported. */
+    /** Returns whether the business unit has to review the report. */
     public boolean waits() {
       return this == DONE || this == CANNOT;
     }
   }
 
   /**
-   * What somebody reported or answered.
+   * A progress report, or a response to one.
    *
-   * @param came what the action came to by it
+   * @param came the resulting state of the action
    */
   public record Said(long place, When when, PersonId by, State came, Optional<Value> text) {}
 
@@ -92,7 +92,7 @@ public record ActionStanding(
         List.of());
   }
 
-  /** The same, which answers no recommendation but one of these. */
+  /** Returns a copy that is unlinked from its recommendation unless that is one of these. */
   ActionStanding answeringOneOf(Set<String> there) {
     return recommendation.filter(id -> !there.contains(id)).isEmpty()
         ? this
@@ -145,19 +145,19 @@ public record ActionStanding(
         more);
   }
 
-  /** Whether its last day has passed and nobody has said that it is done. */
+  /** Returns whether the action is still open after its due date. */
   public boolean isOverdue(LocalDate today) {
     return state.isOpen() && today.isAfter(by);
   }
 
-  /** What was reported last, as long as the action has not been opened again since. */
+  /** Returns the final report, unless the action has since been reopened. */
   public Optional<Said> outcome() {
     return state.isOpen()
         ? Optional.empty()
         : said.stream().filter(one -> one.came().waits()).reduce((first, second) -> second);
   }
 
-  /** What its owner said last. */
+  /** Returns the latest update that has text. */
   public Optional<Said> progress() {
     return said.stream().filter(one -> one.text().isPresent()).reduce((first, second) -> second);
   }

@@ -1,4 +1,4 @@
-/** What reviews recommend, and what is done about it. */
+/** The recommendations of reviews and the actions taken on them. */
 @NullMarked
 package org.candour.engine.actions;
 

@@ -25,9 +25,12 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 import org.candour.time.Civil;
 
-/** Hears what is said about who may open a case. */
+/**
+ * Validates events about access to a case: conflicts of interest, declarations, access requests and
+ * participation.
+ */
 record AccessJudge(CaseContext context, CaseFile caseFile, Judgement judgement) {
-  /** How many days a request is granted for at most, where the framework sets nothing. */
+  /** The longest grant of access, in days, if the framework sets no limit. */
   private static final int MOST_DAYS = 366;
 
   private static final Set<Class<? extends Happening>> HEARD =
@@ -43,12 +46,12 @@ record AccessJudge(CaseContext context, CaseFile caseFile, Judgement judgement) 
           TakesPart.class,
           TakesPartNoLonger.class);
 
-  /** Whether it is such an entry. */
+  /** Returns whether this validator handles the event. */
   static boolean hears(Happening what) {
     return HEARD.contains(what.getClass());
   }
 
-  /** Whether it was such an entry. */
+  /** Validates the event if it is about access, and returns whether it was. */
   boolean heard(Happening what) {
     if (what instanceof ConflictDeclared it) {
       declared(it.person());
@@ -149,7 +152,7 @@ record AccessJudge(CaseContext context, CaseFile caseFile, Judgement judgement) 
     }
   }
 
-  // --- what is declared before papers are shown ---
+  // --- declarations required before papers are shown ---
 
   private void declarations(DeclarationsMade it) {
     Set<String> known = context.framework().access().declarations().keySet();
@@ -167,7 +170,7 @@ record AccessJudge(CaseContext context, CaseFile caseFile, Judgement judgement) 
     }
   }
 
-  // --- requests ---
+  // --- access requests ---
 
   private void asked(AccessAsked it) {
     if (!self(it.person())) {
@@ -232,7 +235,7 @@ record AccessJudge(CaseContext context, CaseFile caseFile, Judgement judgement) 
         .orElseGet(() -> today().plusDays(MOST_DAYS));
   }
 
-  /** An answer needs a request. */
+  /** A decision requires a pending request. */
   private void waits(PersonId person) {
     if (!record().waiting().containsKey(person)) {
       judgement.against(
@@ -241,7 +244,7 @@ record AccessJudge(CaseContext context, CaseFile caseFile, Judgement judgement) 
     }
   }
 
-  /** Nobody answers their own request, and nobody alone for a body. */
+  /** A user cannot decide their own request, or decide alone on behalf of a body. */
   private void by(AnswerAgreed answer) {
     PersonId person = answer.person();
     if (!self(person) && keeper().answers()) {

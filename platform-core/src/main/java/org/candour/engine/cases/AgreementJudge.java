@@ -18,7 +18,7 @@ import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
 import org.candour.rule.Reason;
 
-/** Whether a member of a body may agree, for their own part, to what the body is to say. */
+/** Validates one member's agreement to an act of their body. */
 record AgreementJudge(
     Agreed it, StepStanding standing, CaseContext context, CaseFile caseFile, Judgement judgement) {
   static void judge(Agreed it, CaseContext context, CaseFile caseFile, Judgement judgement) {
@@ -58,7 +58,7 @@ record AgreementJudge(
             .toMend("Ask " + who + " to say it.");
   }
 
-  /** The bodies that may say it. */
+  /** Returns the bodies that may perform the act. */
   private Stream<Owner.OfBody> bodies() {
     Stream<Owner> owners =
         switch (it.act()) {
@@ -107,7 +107,10 @@ record AgreementJudge(
         .isPresent();
   }
 
-  /** Since when an answer is asked for: what was agreed to before was about something else. */
+  /**
+   * Returns the sequence number since which an answer has been required. Earlier agreements were
+   * about something else.
+   */
   static long since(StepStanding standing, CaseContext context) {
     long decided =
         standing.step() instanceof Step.Endorsement its
@@ -121,7 +124,7 @@ record AgreementJudge(
     return Math.max(decided, standing.place().orElse(0L));
   }
 
-  /** The entry that last gave more time by this rule; 0 when none did. */
+  /** Returns the sequence number of the last extension under this rule, or 0 if there is none. */
   static long lastExtended(String review, String step, String rule, CaseFile caseFile) {
     return caseFile.journal().stream()
         .filter(
@@ -136,7 +139,7 @@ record AgreementJudge(
         .orElse(0L);
   }
 
-  /** How often more time was given for it. */
+  /** Counts the extensions granted under the same rule. */
   static int extended(Extended it, CaseFile caseFile) {
     return (int)
         KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()

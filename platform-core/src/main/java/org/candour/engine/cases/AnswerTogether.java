@@ -19,11 +19,14 @@ import org.candour.pathway.Owner;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** What a body answers to a request to open a case: as many members agree as its rule asks. */
+/**
+ * Validates a body's joint decision on an access request, which needs as many members to agree as
+ * its rule requires.
+ */
 record AnswerTogether(
     AnswerAgreed answer, CaseContext context, CaseFile caseFile, Judgement judgement) {
 
-  /** Whether a member may agree to it, for their own part. */
+  /** Validates one member's agreement. */
   void agrees(AccessManager keeper) {
     PersonId by = context.proposal().by().person();
     if (by.equals(answer.person())) {
@@ -42,7 +45,7 @@ record AnswerTogether(
     }
   }
 
-  /** Whether enough of its members have agreed. */
+  /** Checks that enough members have agreed. */
   void hasSaid(Owner.OfBody body) {
     context
         .framework()
@@ -62,7 +65,7 @@ record AnswerTogether(
                     .judge(judgement));
   }
 
-  /** What each member agreed to last, since the request or the last answer to it. */
+  /** Returns each member's latest agreement since the request or the last decision on it. */
   private Map<PersonId, AnswerAgreed> last() {
     Map<PersonId, AnswerAgreed> last = new HashMap<>();
     List<KnownEntry> known =

@@ -28,12 +28,12 @@ import org.candour.engine.ruling.Prohibitions;
 import org.candour.framework.Framework;
 import org.candour.pathway.ReviewType;
 
-/** Reads a case from its journal. */
+/** Derives a case's assessment from its journal. */
 public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
 
   /**
-   * How it stands, without what may be done next and what is to be looked at again: for a what-if
-   * over many cases.
+   * Assesses the status only, without available actions or findings. Intended for dry runs over
+   * many cases.
    */
   public Assessment standing() {
     CaseRecord record = new CaseRecord(knownAt, caseFile);
@@ -51,7 +51,7 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
     return ended(record, meant);
   }
 
-  /** A case that was opened by mistake, or is erased, is owed nothing. */
+  /** Nothing is owed in a case that was opened by mistake or has been erased. */
   private static Assessment ended(CaseRecord record, Assessment meant) {
     Assessment left = OpenedByMistake.in(record).map(meant::openedBy).orElse(meant);
     return RetentionJudge.erased(record.all()).map(left::erased).orElse(left);
@@ -61,7 +61,7 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
     return record.reviews().stream().flatMap(r -> review(record, r).stream()).toList();
   }
 
-  /** The whole of it. */
+  /** Returns the full assessment. */
   public Assessment assess() {
     CaseRecord record = new CaseRecord(knownAt, caseFile);
     List<ReviewStanding> alone = alone(record);
@@ -107,13 +107,13 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
         .orElse(List.of());
   }
 
-  /** The offer with what keeps it from coming to some of its options. */
+  /** Adds the reasons that block some of the offer's options. */
   private static Offer blocked(
       ReviewStanding review, StepStanding step, Offer offer, Blocks blocks) {
     return offer.refusing(option -> blocks.keep(review, step, option.id()));
   }
 
-  /** A review whose framework version is not at hand cannot be read; the store never loses one. */
+  /** A review cannot be read without its framework version, but the store never loses one. */
   private Optional<ReviewStanding> review(CaseRecord record, ReviewRecord review) {
     return caseFile
         .frameworks()
@@ -124,7 +124,7 @@ public record Assessor(CaseFile caseFile, Instant knownAt, Instant about) {
                     .map(t -> read(record, review, f, t, Optional.empty())));
   }
 
-  /** The case itself ends with the last of its reviews, once every one of them has been ended. */
+  /** Assesses the case's own duties. The case closes with its last review, once all have closed. */
   private Optional<ReviewStanding> itself(
       CaseRecord record, ReviewRecord itself, List<ReviewStanding> reviews) {
     List<Closed> closed = reviews.stream().flatMap(r -> r.closed().stream()).toList();

@@ -27,9 +27,11 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * What has to be looked at again: a decision that would not have been valid on what is known now,
- * and a report that broke a rule and was never adopted. A decision stands as it was made; the
- * finding is a duty to look again, and goes when it was decided anew.
+ * Finds the entries that need reconsidering: decisions that would be invalid on current knowledge,
+ * and reports that broke a rule and were never adopted.
+ *
+ * <p>The decision itself remains in force. The finding is a duty to reconsider it, and clears when
+ * it is taken again.
  */
 record Attentions(CaseFile caseFile, CaseRecord record, List<ReviewStanding> reviews) {
 
@@ -96,14 +98,14 @@ record Attentions(CaseFile caseFile, CaseRecord record, List<ReviewStanding> rev
         .ifPresent(k -> meeting(framework, standing, k, found));
   }
 
-  /** What was judged stands after a lawful erasure: a value that is gone speaks against nothing. */
+  /** A validated decision survives a lawful erasure: an erased value never counts against it. */
   private boolean readsErased(Choice option) {
     return option.onlyWhen().map(c -> c.readsErased(record.facts())).orElse(false);
   }
 
   /**
-   * The meeting judged again on what is known now: who really was there, and in which seats the
-   * case puts them, with the votes as cast.
+   * Revalidates the meeting on current knowledge of who attended and which seats they hold in this
+   * case, with the votes as cast.
    */
   private void meeting(
       Framework framework, StepStanding standing, KnownEntry decision, List<Attention> found) {
@@ -126,7 +128,7 @@ record Attentions(CaseFile caseFile, CaseRecord record, List<ReviewStanding> rev
     }
   }
 
-  /** The body that decided it at a meeting, if one did. */
+  /** Returns the body that took the decision at a meeting, if any. */
   static Optional<Owner.OfBody> body(StepStanding standing, KnownEntry decision, Facts facts) {
     return decision.what().restsOn().isPresent()
             && standing.takenBy(facts).orElse(null) instanceof Owner.OfBody body

@@ -26,10 +26,10 @@ import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
 /**
- * Judges a proposal to a case, happening by happening, each on what the ones before it made of the
- * case.
+ * Validates a proposal for a case one event at a time, each against the state produced by the
+ * events before it.
  *
- * @param assessed what the case was found to be before the first of them, where that is known
+ * @param assessed the assessment before the first event, if already available
  */
 public record CaseAdmission(CaseFile caseFile, Proposal proposal, Optional<Assessment> assessed) {
 
@@ -67,12 +67,14 @@ public record CaseAdmission(CaseFile caseFile, Proposal proposal, Optional<Asses
         : new Ruling.Refused(refused.stream().distinct().toList());
   }
 
-  /** What happened in a review is judged by the version that the review went by then. */
+  /**
+   * An event in a review is validated against the version that the review used when it occurred.
+   */
   private CaseFile asThen(CaseFile grown, Happening what) {
     return ReviewRecord.reviewOf(what).isPresent() ? AsThen.of(grown, proposal.happened()) : grown;
   }
 
-  /** Not worked out again if it was for the same moment. */
+  /** Reuses the supplied assessment if it is for the same instant. */
   private Assessment before() {
     return assessed
         .filter(its -> its.knownAt().equals(proposal.now()) && its.about().equals(proposal.now()))
@@ -96,9 +98,9 @@ public record CaseAdmission(CaseFile caseFile, Proposal proposal, Optional<Asses
   }
 
   /**
-   * A review keeps the version it began under, and a correction goes by the version that judged
-   * what it corrects; who may open the case goes by the version of today, whatever day is said;
-   * everything else goes by the version of its day.
+   * Selects the framework version for an event. A review uses its own version, a correction uses
+   * the version of the entry it corrects, and access events use today's version whatever their
+   * date. All other events use the version in force on their date.
    */
   private Optional<Framework> framework(Assessment now, Happening what) {
     if (what instanceof Corrected it) {

@@ -22,10 +22,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * What a happening is judged against: the case as it stands before it, the framework, and who asks.
+ * The context in which an event is validated: the state of the case before it, the framework and
+ * the caller.
  *
- * @param framework the version by which it is judged
- * @param authority who runs and who scrutinises the partnership at this moment, and who holds what
+ * @param framework the version to validate against
+ * @param authority the current appointments, including the business unit and the scrutineer
  */
 record CaseContext(
     Assessment assessment, Framework framework, Authority authority, Proposal proposal) {
@@ -47,30 +48,30 @@ record CaseContext(
         person(), authority.day(), authority.seats(framework, assessment.facts()));
   }
 
-  /** Whether the person holds a post of the business unit, which records for others. */
+  /** Returns whether the caller is in the business unit, which records on behalf of others. */
   boolean runs() {
     return authority.runs(person());
   }
 
-  /** Whether the person holds a post that scrutinises. */
+  /** Returns whether the caller is a scrutineer. */
   boolean scrutinises() {
     return authority.scrutinises(person());
   }
 
   /**
-   * Whether the person works for this agency or holds something for it; who scrutinises does not.
+   * Returns whether the caller works for or holds a role for this agency. A scrutineer never does.
    */
   boolean worksFor(String agency) {
     return authority.speaksFor(person(), agency);
   }
 
-  /** Whether the person holds anything here by which they may record what the case is made of. */
+  /** Returns whether the caller has a role that allows them to record case content. */
   boolean belongs() {
     return (runs() || !scrutinises())
         && !authority.held().heldBy(person(), authority.day()).isEmpty();
   }
 
-  /** Why somebody who holds nothing here, or only scrutinises, may record nothing of this kind. */
+  /** Returns the refusal for a caller who has no role here or is only a scrutineer. */
   Optional<Reason> stranger() {
     if (belongs()) {
       return Optional.empty();
@@ -84,7 +85,10 @@ record CaseContext(
                 .toMend("Ask the business unit to record your appointment."));
   }
 
-  /** Why this person may not do what this owner does; the business unit may report it. */
+  /**
+   * Returns the refusal if the caller may not act as this owner. The business unit may report the
+   * owner's act.
+   */
   Optional<Reason> mayAct(Owner owner, Rule rule, String what) {
     if (holds(owner) || (runs() && (reported() || owner instanceof Owner.Outside))) {
       return Optional.empty();
@@ -102,8 +106,8 @@ record CaseContext(
   }
 
   /**
-   * What a body says without a meeting: its members agreed, or the business unit reports that it
-   * did.
+   * Validates a body's act outside a meeting: either its members agreed, or the business unit
+   * reports it.
    */
   void together(
       Owner.OfBody body, Step step, Judgement judgement, Supplier<MembersAgreed> members) {
@@ -161,7 +165,10 @@ record CaseContext(
         : kind == Step.Endorsement.class ? "an answer to a decision" : "a duty to be done";
   }
 
-  /** Why it is not asked for: it is forbidden, the review has ended, or it is not for this case. */
+  /**
+   * Explains why a step is not required: it is prohibited, the review has ended or it does not
+   * apply to this case.
+   */
   Reason notAsked(StepStanding step) {
     return step.waitsFor().stream().findFirst().orElseGet(() -> notForThisCase(step));
   }
@@ -182,7 +189,7 @@ record CaseContext(
                 : "If a fact it turns on is wrong, correct that fact first.");
   }
 
-  /** What an earlier step came to, where this one hangs on another outcome of it. */
+  /** Describes an earlier step's outcome, if this step depends on a different one. */
   private Optional<String> otherwise(StepStanding step) {
     return assessment.all().stream()
         .filter(review -> review.steps().contains(step))
@@ -203,14 +210,14 @@ record CaseContext(
         .map(s -> "“" + s.step().name() + "” came to “" + s.outcomeLabel().orElse("another") + "”");
   }
 
-  /** Whether the decision that stands would not have been valid on what is known now. */
+  /** Returns whether the current decision would be invalid on current knowledge. */
   boolean toLookAtAgain(StepStanding step) {
     return step.state() == StepStanding.State.MET
         && assessment.findings().stream()
             .anyMatch(f -> step.place().equals(Optional.of(f.place())));
   }
 
-  /** Whether a disagreement or the review itself keeps the step from coming to this. */
+  /** Refuses an outcome that a disagreement or the review itself blocks. */
   void barred(String review, StepStanding step, String outcome, Judgement judgement) {
     assessment
         .review(review)
@@ -220,7 +227,7 @@ record CaseContext(
                     new Blocks(assessment.reviews(), assessment.facts()).keep(its, step, outcome)));
   }
 
-  /** Whether the step can be done at all now, and whether this is too early or too late. */
+  /** Checks that the step is available now, and whether it is early or late. */
   void timely(StepStanding step, Judgement judgement) {
     if (step.state() == StepStanding.State.NOT_ASKED) {
       judgement.against(notAsked(step));
@@ -232,7 +239,7 @@ record CaseContext(
         .forEach(judgement::against);
   }
 
-  /** The meeting at which a step is taken, when it is taken at one. */
+  /** Returns the meeting at which a step is taken, if any. */
   private Optional<Sitting> sitting(String step) {
     return proposal.what().stream()
         .filter(what -> StepOf.in(what).filter(of -> of.step().equals(step)).isPresent())

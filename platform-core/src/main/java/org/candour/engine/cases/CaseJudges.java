@@ -53,8 +53,8 @@ import org.candour.rule.Nearest;
 import org.candour.rule.Reason;
 
 /**
- * Which judge hears which happening in the journal of a case. Java 17 has no switch over a sealed
- * family.
+ * Dispatches each case event to its validator. Uses {@code instanceof} chains because Java 17
+ * cannot switch over a sealed type.
  */
 public final class CaseJudges {
   private CaseJudges() {}
@@ -105,7 +105,10 @@ public final class CaseJudges {
     }
   }
 
-  /** Who takes a step may have to be somebody else than who took another, or who referred. */
+  /**
+   * Enforces separation of duties: a step may require a different person from the one who took
+   * another step or made the referral.
+   */
   private static void bySomebodyElse(
       StepOf of, CaseContext context, CaseFile caseFile, Judgement judgement) {
     Optional<ReviewStanding> review = context.assessment().review(of.review());
@@ -206,7 +209,8 @@ public final class CaseJudges {
   }
 
   /**
-   * It comes with a correction in the body's journal, where it is judged whether it may be made.
+   * This event accompanies a correction in the body's journal, which is where permission is
+   * checked.
    */
   private static void attendance(
       AttendanceCorrected it, CaseContext context, CaseFile caseFile, Judgement judgement) {
@@ -221,7 +225,7 @@ public final class CaseJudges {
     judgement.against(context.stranger());
   }
 
-  /** Facts may be said by anybody who works here; what nobody asks for is refused by name. */
+  /** Any user with a role may record facts. Unknown facts are refused by name. */
   static void facts(Map<String, Value> answers, CaseContext context, Judgement judgement) {
     judgement.against(context.stranger());
     Map<String, Field> known = context.framework().facts();
@@ -237,7 +241,7 @@ public final class CaseJudges {
     notAhead(answers, context, judgement);
   }
 
-  /** What is known has happened, unless the framework says that it may still be to come. */
+  /** Refuses future dates in facts, unless the framework allows them. */
   static void notAhead(Map<String, Value> facts, CaseContext context, Judgement judgement) {
     facts.forEach(
         (id, value) ->
@@ -246,7 +250,9 @@ public final class CaseJudges {
                 .ifPresent(judgement::against));
   }
 
-  /** Something that the framework does not know, with the known word that was most likely meant. */
+  /**
+   * Builds the refusal for an id that the framework does not define, suggesting the closest match.
+   */
   public static Reason unknown(String id, String field, Set<String> known, String what) {
     String nearest = Nearest.question(id, known).map(" "::concat).orElse("");
     return Reason.input(field, "This framework has no " + what + " called “" + id + "”." + nearest);

@@ -21,8 +21,8 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * Whether a decision is no longer what was agreed with: its reasons were corrected afterwards, or a
- * fact that it turns on. Whoever agreed is asked again.
+ * Detects an endorsement whose decision has since changed, because its reasons or a fact it depends
+ * on were corrected. The endorser is then asked again.
  */
 record ChangedSince(CaseFile caseFile, CaseRecord record, ReviewStanding review) {
   Optional<Attention> its(Step.Endorsement step, StepStanding standing) {
@@ -62,7 +62,7 @@ record ChangedSince(CaseFile caseFile, CaseRecord record, ReviewStanding review)
                     && !it.field().equals(Corrected.HAPPENED));
   }
 
-  /** What became known only since is no change. */
+  /** A fact that was unknown at the time does not count as a change. */
   private boolean facts(List<KnownEntry> since, Optional<StepStanding> decision, long answered) {
     Set<String> read = read(decision).collect(Collectors.toSet());
     if (read.isEmpty() || since.stream().allMatch(k -> k.what().answers().isEmpty())) {

@@ -31,8 +31,8 @@ import org.candour.rule.Reason;
 import org.candour.time.When;
 
 /**
- * Whether a correction names an entry and a value that can be replaced. What was judged stays
- * judged.
+ * Validates that a correction refers to an entry and a value that can be replaced. The original
+ * entry is not validated again.
  */
 final class CorrectionJudge {
   private CorrectionJudge() {}
@@ -86,7 +86,7 @@ final class CorrectionJudge {
     }
   }
 
-  /** What an agency answered is no one person's. */
+  /** An agency's answer belongs to the agency, not to the person who recorded it. */
   private static boolean ofTheirAgency(Entry entry, CaseContext context) {
     return entry.what() instanceof StepDone done
         && done.agency().filter(a -> context.holds(new Owner.OfAgency(a, a))).isPresent();
@@ -140,7 +140,7 @@ final class CorrectionJudge {
     }
   }
 
-  /** What the framework calls a question or fact; its id when it knows none of that id. */
+  /** Returns the framework's label for a question or fact, or the id if it is unknown. */
   private static String called(String id, Happening what, CaseContext context) {
     return Stream.concat(
             asks(what, context).stream().map(Ask::field),
@@ -151,7 +151,7 @@ final class CorrectionJudge {
         .orElse(id);
   }
 
-  /** What replaces an answer has to be an answer to the same question. */
+  /** The replacement must be a valid answer to the same question. */
   private static void replaced(
       Corrected it, Happening what, CaseContext context, Judgement judgement) {
     if (what instanceof FactsRecorded) {
@@ -176,7 +176,10 @@ final class CorrectionJudge {
     return StepOf.in(what).flatMap(of -> step(of, context)).map(Step::asks).orElse(List.of());
   }
 
-  /** By the version that judged the entry: the review may go by another since. */
+  /**
+   * Looks up the step in the version that validated the entry, because the review may since have
+   * migrated.
+   */
   private static Optional<Step> step(StepOf of, CaseContext context) {
     return context
         .assessment()

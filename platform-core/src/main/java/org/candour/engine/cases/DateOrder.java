@@ -31,9 +31,9 @@ import org.candour.time.On;
 import org.candour.time.When;
 
 /**
- * Nothing happens before what it rests on: the referral, the steps it comes after, the decision it
- * answers. A duty that can be owed before there is a referral, such as a notice counted from when
- * somebody became aware, rests on none.
+ * Validates that no event is dated before its prerequisites: the referral, the steps it follows and
+ * the decision it answers. A duty that can arise before the referral, such as a notice counted from
+ * first awareness, has no prerequisite.
  */
 record DateOrder(ReviewStanding review) {
 
@@ -61,7 +61,8 @@ record DateOrder(ReviewStanding review) {
   }
 
   /**
-   * A plan is held to its day: a meeting that began at nine may well decide what came in at ten.
+   * A plan is compared by date only: a meeting that starts at nine may decide a matter received at
+   * ten.
    */
   private static When day(Happening what, CaseContext context) {
     if (what instanceof SittingPlanned it) {
@@ -70,7 +71,10 @@ record DateOrder(ReviewStanding review) {
     return what instanceof DayPlanned it ? it.on() : context.happened();
   }
 
-  /** A time set right lies neither before what the entry rests on nor after what rests on it. */
+  /**
+   * A corrected time must be neither before the entry's prerequisites nor after the steps that
+   * depend on it.
+   */
   private static void corrected(
       Corrected it, CaseContext context, CaseFile caseFile, Judgement judgement) {
     Optional<When> when =
@@ -104,7 +108,10 @@ record DateOrder(ReviewStanding review) {
     }
   }
 
-  /** Whether the step is done with it: a plan or a disagreement is recorded on any day. */
+  /**
+   * Returns whether the event completes its step. Plans and disagreements can be recorded on any
+   * day.
+   */
   private static boolean standsBy(Happening what) {
     return what instanceof StepDone
         || what instanceof DecisionMade
@@ -112,7 +119,7 @@ record DateOrder(ReviewStanding review) {
         || what instanceof DisagreementSettled;
   }
 
-  /** Something that happened, by what it is called. */
+  /** A named event and its time. */
   private record Event(String name, When when) {}
 
   private List<Reason> tooEarly(Step step, When when, String field) {
@@ -158,7 +165,7 @@ record DateOrder(ReviewStanding review) {
     return "“" + step.step().name() + "”";
   }
 
-  /** The steps that a step comes after, and the decision that an endorsement answers. */
+  /** Returns the steps that a step follows, and the decision that an endorsement answers. */
   private static Stream<String> before(Step step) {
     Stream<String> after = step.guard().after().stream().map(After::step);
     return step instanceof Step.Endorsement endorsement
@@ -187,7 +194,10 @@ record DateOrder(ReviewStanding review) {
         review.steps().stream().filter(s -> restsOnReferral(s.step())).toList());
   }
 
-  /** Only the entry that a step stands by is relied on; an older one of the same step is not. */
+  /**
+   * Only the entry that currently completes a step has dependants; earlier entries for that step do
+   * not.
+   */
   private List<Reason> tooLate(StepStanding step, long place, When when) {
     return step.place().filter(p -> p == place).isEmpty()
         ? List.of()

@@ -24,8 +24,8 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whether a decision may be taken: who decides, whether they are quorate and agree, and what must
- * be answered with it.
+ * Validates a decision: who takes it, whether they are quorate and in agreement, and the answers
+ * that must accompany it.
  */
 final class DecisionJudge {
   private DecisionJudge() {}
@@ -60,7 +60,7 @@ final class DecisionJudge {
     ScrutinyJudge.beforeDeciding(context, caseFile, judgement);
   }
 
-  /** What each test of the review came to is kept with the decision. */
+  /** Stores the result of each of the review's criteria tests with the decision. */
   static void tests(String review, CaseContext context, Judgement judgement) {
     context
         .assessment()
@@ -68,7 +68,7 @@ final class DecisionJudge {
         .ifPresent(r -> r.tests().forEach(t -> judgement.found(t.test().rule(), t.finding())));
   }
 
-  /** Whether a body may do it at this meeting, and whoever records it may record it. */
+  /** Checks that the body may act at this meeting and that the caller may record it. */
   static void atMeeting(
       Optional<Sitting> at,
       Step step,
@@ -88,7 +88,9 @@ final class DecisionJudge {
     at.ifPresent(sitting -> mayRecord(sitting, body, context, judgement));
   }
 
-  /** What a body does at a meeting is recorded by the business unit or by somebody seated there. */
+  /**
+   * A body's act at a meeting is recorded by the business unit or by a member who was seated there.
+   */
   static void mayRecord(
       Sitting sitting, Owner.OfBody body, CaseContext context, Judgement judgement) {
     boolean present =
@@ -108,7 +110,7 @@ final class DecisionJudge {
     }
   }
 
-  /** Whether whoever records it chaired the meeting as the framework has it. */
+  /** Returns whether the caller chaired the meeting in accordance with the framework. */
   private static boolean chairs(Sitting sitting, Owner.OfBody body, CaseContext context) {
     PersonId person = context.proposal().by().person();
     return sitting.chair().equals(Optional.of(person))
@@ -126,8 +128,9 @@ final class DecisionJudge {
   }
 
   /**
-   * A decision is taken once. It is taken again when an endorser sent it back, or when a correction
-   * showed that it would not have been valid; what a ladder settled is then for that rung.
+   * Checks that the decision is open. It can be retaken only if an endorser sent it back or a
+   * correction showed it to be invalid. A decision settled by escalation then returns to that
+   * level.
    */
   static void open(
       Step.Decision step, StepStanding standing, CaseContext context, Judgement judgement) {
@@ -195,7 +198,7 @@ final class DecisionJudge {
     }
   }
 
-  /** Only a report without effect is adopted, and only of this same step with the same option. */
+  /** Only a report without effect can be adopted, and only for the same step and option. */
   static void adopts(
       long place, Happening it, String option, CaseFile caseFile, Judgement judgement) {
     boolean fits =

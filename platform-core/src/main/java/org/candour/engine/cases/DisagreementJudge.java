@@ -16,7 +16,10 @@ import org.candour.pathway.Step;
 import org.candour.rule.Enforcement;
 import org.candour.rule.Reason;
 
-/** A disagreement goes up the framework's ladder, and only the rung it has reached settles it. */
+/**
+ * Validates disagreements. A disagreement follows the framework's escalation path, and only the
+ * level it has reached can settle it.
+ */
 final class DisagreementJudge {
   private DisagreementJudge() {}
 
@@ -52,7 +55,7 @@ final class DisagreementJudge {
                   "step", "“" + step.name() + "” is not open, so there is nothing to disagree on.")
               .toMend("Look at what the review waits for."));
     }
-    // it takes only one who does not agree, so any member may say so without a meeting
+    // One dissenter is enough, so any member may record it without a meeting.
     if (!context.runs() && !context.holds(step.owner())) {
       judgement.against(
           Reason.authority(
@@ -78,7 +81,7 @@ final class DisagreementJudge {
         .ifPresent(standing -> new Settlement(it, standing, context, judgement).judge(caseFile));
   }
 
-  /** Nobody settles what those who decide have not yet failed to agree on. */
+  /** Builds the refusal for settling or escalating before a disagreement has been recorded. */
   static Reason notReached(Step.Decision step, Optional<Ladder> ladder, String what) {
     return Reason.of(
             ladder.map(Ladder::rule).orElse(step.rule()),
@@ -95,10 +98,10 @@ final class DisagreementJudge {
   }
 
   /**
-   * Why nobody can say who sits on the rung it has come to.
+   * Builds the refusal for when the owner of the current escalation level cannot be determined.
    *
-   * @param number of the rung it came to
-   * @param what begins the sentence, such as "Who settles"
+   * @param number the level reached
+   * @param what the start of the sentence, such as "Who settles"
    */
   static Reason notTold(Ladder ladder, int number, Facts facts, String what, Step step) {
     String question = what + " “" + step.name() + "” in this case ";
@@ -113,7 +116,7 @@ final class DisagreementJudge {
                 + ".");
   }
 
-  /** A meeting has no part in what lies with the holder of a post. */
+  /** Builds the refusal for a meeting acting on a matter that is with a post holder. */
   static Reason notAtMeeting(Ladder ladder, Step step, Owner has) {
     return Reason.of(
             ladder.rule().at(Enforcement.REFUSE),
@@ -122,7 +125,7 @@ final class DisagreementJudge {
         .toMend("Leave it to " + has.name() + ".");
   }
 
-  /** It comes to a rung before that rung does anything with it; both may be told of one day. */
+  /** A level cannot act on a disagreement before it arrives there. The same day is allowed. */
   static void afterItCame(OnLadder at, Step step, CaseContext context, Judgement judgement) {
     if (context.happened().day().isBefore(at.since().day())) {
       judgement.against(

@@ -13,8 +13,8 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * What was recorded of a meeting and is not sure: it waits to be confirmed, or somebody who is
- * recorded as having been there says otherwise. Nobody is named.
+ * Finds meeting records that are in doubt: awaiting confirmation, or disputed by a recorded
+ * attendee. The findings name no one.
  */
 record Disputed(List<KnownEntry> all) {
   Stream<Attention> all(Predicate<KnownEntry> doneSince) {
@@ -35,7 +35,7 @@ record Disputed(List<KnownEntry> all) {
         .toMend("Confirm it, or record what was decided.");
   }
 
-  /** What each of them said last. */
+  /** Builds the reasons from each attendee's latest response. */
   private Stream<Reason> said(KnownEntry known) {
     Map<PersonId, Answer> last = new HashMap<>();
     all.stream()

@@ -13,7 +13,10 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
-/** Whether an endorser may answer: there is a decision to answer, and it is theirs to answer. */
+/**
+ * Validates an endorsement: there must be a decision to endorse, and the caller must be its
+ * endorser.
+ */
 final class EndorsementJudge {
   private EndorsementJudge() {}
 
@@ -29,7 +32,7 @@ final class EndorsementJudge {
             });
   }
 
-  /** What was answered in time may be reported when the time has passed. */
+  /** An answer given in time may still be reported after the deadline. */
   private static boolean answeredAlready(StepStanding standing, CaseContext context) {
     boolean inTime =
         standing
@@ -70,7 +73,7 @@ final class EndorsementJudge {
                 : "If what was recorded is wrong, correct that entry.");
   }
 
-  /** A decision goes back only so often. */
+  /** Builds the refusal for sending a decision back more often than allowed. */
   static Reason noMore(Step.Endorsement step, EndorsementOutcome outcome) {
     return Reason.of(
             step.rule(),
@@ -83,7 +86,7 @@ final class EndorsementJudge {
         .toMend("Choose another answer.");
   }
 
-  /** Whether this can be answered now, whoever it is by. */
+  /** Checks that this answer can be given now, regardless of who gives it. */
   static void possible(
       EndorsementGiven it, StepStanding standing, CaseContext context, Judgement judgement) {
     Step.Endorsement step = (Step.Endorsement) standing.step();
@@ -109,7 +112,7 @@ final class EndorsementJudge {
         step.asks(), it.outcome(), it.answers(), context.assessment().facts(), judgement);
   }
 
-  /** What could not be decided in this case cannot take the place of what was. */
+  /** An endorser cannot substitute an option that could not have been decided in this case. */
   private static void instead(
       String option,
       String review,

@@ -14,9 +14,9 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * Whether a disagreement may go up to a rung: the next one, by whoever has it, or by those who
- * raised it once the rung has had its time. A body lets it go up at a meeting; none of its members
- * does so for it.
+ * Validates the escalation of a disagreement. It can go only to the next level, and is escalated by
+ * its current owner or, once that level's time has expired, by those who raised it. A body
+ * escalates at a meeting, never through a single member.
  */
 record Escalation(
     DisagreementEscalated it,
@@ -100,7 +100,7 @@ record Escalation(
     }
   }
 
-  /** What whoever has it has already let go up may be reported by the business unit. */
+  /** The business unit may report an escalation that the current owner has already made. */
   private Optional<Reason> mayTakeUp(Owner has) {
     boolean body = has instanceof Owner.OfBody;
     if (!body && (context.holds(has) || (context.runs() && context.reported()))) {

@@ -21,7 +21,10 @@ import org.candour.rule.Reason;
 import org.candour.time.Civil;
 import org.candour.time.Reckoning;
 
-/** Whether a time limit may be extended, by whom, and to a later day with a reason. */
+/**
+ * Validates a deadline extension: the limit must be extendable, the caller authorised, the new date
+ * later and a reason given.
+ */
 final class ExtensionJudge {
   private ExtensionJudge() {}
 
@@ -37,7 +40,7 @@ final class ExtensionJudge {
             });
   }
 
-  /** Whether there may be so much more time, whoever gives it. */
+  /** Checks that an extension of this length is allowed, regardless of who grants it. */
   static boolean possible(
       Extended it,
       StepStanding standing,
@@ -87,7 +90,7 @@ final class ExtensionJudge {
         .findFirst();
   }
 
-  /** Once the time is over there is none to add to: more would turn late into in time. */
+  /** An expired deadline cannot be extended, because that would turn late into on time. */
   private static Optional<Reason> over(
       Extended it, TimeLimit.Extension extension, StepStanding standing, CaseContext context) {
     return standing.due().stream()
@@ -114,7 +117,7 @@ final class ExtensionJudge {
                             + " then, the business unit records that as a report with that day."));
   }
 
-  /** A day that has passed can only have been given before it passed. */
+  /** The new date must not already have passed when the extension was granted. */
   private static Optional<Reason> past(Extended it, CaseContext context) {
     return it.until().isBefore(context.happened().day())
         ? Optional.of(
@@ -125,7 +128,7 @@ final class ExtensionJudge {
         : Optional.empty();
   }
 
-  /** More time for what is done would turn late into in time behind everybody's back. */
+  /** A completed step cannot be extended, because that would silently turn late into on time. */
   private static void running(StepStanding standing, Judgement judgement) {
     boolean done =
         standing.state() == State.MET
@@ -152,7 +155,10 @@ final class ExtensionJudge {
     return value == null || (value.open() instanceof Value.Text text && text.text().isBlank());
   }
 
-  /** Missing a limit may only bring a reminder; putting it off where nobody may is refused. */
+  /**
+   * Extending a fixed limit is always refused, even if missing the limit would only trigger a
+   * reminder.
+   */
   private static Reason fixed(TimeLimit limit, StepStanding standing) {
     return Reason.of(
             limit.rule().at(Enforcement.REFUSE),
@@ -168,7 +174,7 @@ final class ExtensionJudge {
         .findFirst();
   }
 
-  /** More time was given as often as anybody may. */
+  /** Refuses an extension once the allowed number has been granted. */
   private static Optional<Reason> usedUp(
       TimeLimit.Extension extension, int given, StepStanding standing) {
     return extension.after(given).findAny().isPresent()
@@ -196,7 +202,10 @@ final class ExtensionJudge {
     return extension.after(given).filter(e -> reaches(e, first, it.until())).toList();
   }
 
-  /** One who may give so much, or a body that may, of which enough have agreed. */
+  /**
+   * Checks that the caller may grant this much time, or that enough members have agreed in a body
+   * that may.
+   */
   private static void by(
       Extended it,
       StepStanding standing,
@@ -240,7 +249,9 @@ final class ExtensionJudge {
                 enough.get(0).rule()));
   }
 
-  /** The most is counted once, from the day first due, however often more time was given. */
+  /**
+   * The maximum is counted from the original due date, however many extensions have been granted.
+   */
   private static boolean reaches(
       TimeLimit.Extension extension, Optional<Reckoning> first, LocalDate until) {
     return extension.upTo().isEmpty()
@@ -308,7 +319,7 @@ final class ExtensionJudge {
         .orElse("any time");
   }
 
-  /** Whether this is the target that stands beside a limit of the same rule. */
+  /** Returns whether this is a target date that accompanies a limit under the same rule. */
   private static boolean asideTarget(Due due, StepStanding standing) {
     return due.target()
         && standing.step().limits().stream()

@@ -21,11 +21,14 @@ import org.candour.journal.Happening.FactsRecorded;
 import org.candour.pathway.CriteriaTest;
 import org.candour.rule.Reason;
 
-/** Nobody dies before they are born: the days of a case are held against each other. */
+/**
+ * Validates that the dates in a case's facts are consistent with each other, for example that death
+ * does not precede birth.
+ */
 public final class FactOrder {
   private FactOrder() {}
 
-  /** The order that a framework sets to the days of its facts. */
+  /** Returns the ordering constraints that a framework places on its date facts. */
   public static Stream<DayOrder> in(Framework framework) {
     return DayOrder.of(framework.facts(), ages(framework));
   }
@@ -66,7 +69,10 @@ public final class FactOrder {
     }
   }
 
-  /** The facts that this says, or sets right where they still stand by that entry. */
+  /**
+   * Returns the facts that the event records, or corrects where the corrected entry still supplies
+   * the current value.
+   */
   private static Map<String, Value> said(Happening what, CaseContext context, CaseFile caseFile) {
     if (what instanceof Corrected it) {
       return it.answers().containsKey(it.field()) && stands(it, context, caseFile)

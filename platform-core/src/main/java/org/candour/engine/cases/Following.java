@@ -8,12 +8,13 @@ import org.candour.engine.progress.ReviewStanding;
 import org.candour.pathway.Anchor;
 import org.candour.pathway.Step;
 
-/** What has to follow a step of a review. */
+/** The steps that must follow a given step of a review. */
 public record Following(ReviewStanding review, String step) {
 
   /**
-   * What is due by this day already, so that no day is left for it if the step is taken then. What
-   * is counted from the step itself moves along with it.
+   * Returns the following steps' deadlines that fall on or before this day, and so would have no
+   * time left if the step were taken then. Deadlines counted from the step itself move with it and
+   * are left out.
    */
   public List<Due> leftNoDay(LocalDate day) {
     Set<String> after = review.type().from(step);

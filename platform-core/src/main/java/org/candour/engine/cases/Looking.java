@@ -11,16 +11,16 @@ import org.candour.engine.ruling.KnownEntry;
 import org.candour.journal.Happening.ReviewOpened;
 
 /**
- * What of the findings somebody has to look at who may not have the case open: a referral that
- * began nothing, and a decision that would not be valid now. Anything else that was recorded
- * without effect leaves its step owed, and is on the work list by that.
+ * Selects the findings to bring to the attention of users who may not be viewing the case: a
+ * referral that started no review, and a decision that would now be invalid. Any other entry
+ * without effect leaves its step outstanding, so it is already on the work list.
  */
 record Looking(CaseRecord record) {
   private static final String REFER_ANEW =
       "Open the review in this case with what was missing. If the case was opened by mistake, close"
           + " it as that.";
 
-  /** The findings, without those of referrals that were made anew since. */
+  /** Returns the findings, except those about referrals that have since been made again. */
   List<Attention> still(List<Attention> findings) {
     return findings.stream()
         .filter(one -> !(referral(one) && referredSince(one.place())))
@@ -30,7 +30,7 @@ record Looking(CaseRecord record) {
         .toList();
   }
 
-  /** Each entry once. */
+  /** Returns the items needing attention, at most one for each entry. */
   List<ToLookAt> all(List<Attention> findings) {
     Map<Long, ToLookAt> all = new LinkedHashMap<>();
     for (Attention one : findings) {

@@ -32,11 +32,11 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whether the members of a body have agreed to something without a meeting, each for their own
- * part. They are judged as if all who agreed were in one room and had voted for it; nobody chairs.
+ * Validates that a body's members have individually agreed to something outside a meeting. They are
+ * treated as if everyone who agreed were present and had voted in favour, with no chair.
  *
- * @param members who agreed to it
- * @param rule by which it is for the body
+ * @param members the members who agreed
+ * @param rule the rule that assigns the matter to the body
  */
 record MembersAgreed(
     CaseContext context,
@@ -93,7 +93,7 @@ record MembersAgreed(
     return "This is for " + body.said() + " to say, and not enough of its members have agreed.";
   }
 
-  /** A body says nothing by one of its members, however weakly the rule is kept. */
+  /** Always refuses, whatever the rule's enforcement level: one member cannot act for a body. */
   private Reason of(Optional<Rule> its, String says) {
     return Reason.of(its.orElse(rule).at(Enforcement.REFUSE), "attendance", says)
         .toMend(
@@ -101,7 +101,7 @@ record MembersAgreed(
                 + " the business unit records that as a report.");
   }
 
-  /** Whether every seat that somebody holds has agreed. */
+  /** Returns whether every filled seat has agreed. */
   private static boolean all(Sitting together) {
     Set<Optional<String>> seats =
         together.present().stream().map(Attendee::seat).collect(Collectors.toSet());
@@ -111,7 +111,7 @@ record MembersAgreed(
             .allMatch(seat -> seats.contains(Optional.of(seat.getKey())));
   }
 
-  /** Who agreed, in the seats that they take in this case. */
+  /** Builds a notional sitting of the members who agreed, in the seats they hold for this case. */
   private Sitting together(Constitution constitution) {
     LocalDate day = context.authority().day();
     Appointments held = context.authority().held();
@@ -149,9 +149,9 @@ record MembersAgreed(
   }
 
   /**
-   * Who agreed to this, as a member would say it.
+   * Returns the members whose latest agreement matches this one.
    *
-   * @param since only what was agreed after this entry counts
+   * @param since only agreements after this sequence number count
    */
   static Set<PersonId> to(Agreed what, long since, CaseContext context, CaseFile caseFile) {
     return last(what, since, context, caseFile).entrySet().stream()
@@ -160,7 +160,10 @@ record MembersAgreed(
         .collect(Collectors.toSet());
   }
 
-  /** What each member agreed to last of what is asked: whoever changed their mind counts once. */
+  /**
+   * Returns each member's latest agreement on the matter, so that a member who changed their mind
+   * counts once.
+   */
   static Map<PersonId, Agreed> last(
       Agreed asked, long since, CaseContext context, CaseFile caseFile) {
     Map<PersonId, Agreed> last = new HashMap<>();

@@ -11,8 +11,8 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * Whether a notice may be sent by mail. What would keep the step from being recorded once the mail
- * has gone keeps it from being sent.
+ * Validates sending a notice by email. Anything that would prevent the step from being recorded
+ * afterwards also prevents the email from being sent.
  */
 final class NoticeJudge {
   private NoticeJudge() {}
@@ -29,7 +29,7 @@ final class NoticeJudge {
         .ifPresent(step -> reaches(it, (Step.Obligation) step, judgement));
   }
 
-  /** It is recorded as what happened when the last mail went. */
+  /** The step will be recorded as a report when the last email has been sent. */
   private static CaseContext asReport(CaseContext context) {
     Proposal its = context.proposal();
     return new CaseContext(

@@ -16,7 +16,7 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** Whether a duty may be recorded as done. Doing it late is marked, never refused. */
+/** Validates recording a duty as done. Lateness is flagged, never refused. */
 final class ObligationJudge {
   private ObligationJudge() {}
 
@@ -84,7 +84,10 @@ final class ObligationJudge {
         .toMend("Leave the agency out.");
   }
 
-  /** What the referral did may still be recorded by itself, for the day on which it was done. */
+  /**
+   * Refuses a duplicate. A duty fulfilled by the referral may still be recorded separately, with
+   * the date on which it was done.
+   */
   private static void once(
       StepDone it, StepStanding standing, CaseFile caseFile, Judgement judgement) {
     boolean again =
@@ -120,7 +123,10 @@ final class ObligationJudge {
     }
   }
 
-  /** What the business unit reports may have been agreed to on paper. */
+  /**
+   * Requires a manager's approval if the step asks for it. A report by the business unit is exempt,
+   * as it may have been approved on paper.
+   */
   private static Optional<Reason> notAgreed(
       StepDone it, Step.Obligation step, CaseContext context) {
     PersonId sender = context.proposal().by().person();

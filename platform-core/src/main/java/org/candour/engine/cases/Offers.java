@@ -27,9 +27,9 @@ import org.candour.rule.Reason;
 import org.candour.time.At;
 
 /**
- * What may be done next on each step, with every reason why it may not.
+ * Works out the actions available on each step, with every reason that currently blocks them.
  *
- * @param again the entries of decisions that have to be looked at again
+ * @param again the sequence numbers of the decisions that need reconsidering
  */
 record Offers(
     Framework framework,
@@ -91,7 +91,10 @@ record Offers(
     extensions(standing, offers);
   }
 
-  /** A day may be planned while the step still waits for others: planning ahead is its purpose. */
+  /**
+   * A date can be planned while the step is still waiting for others, since the point is to plan
+   * ahead.
+   */
   private void day(StepStanding standing, List<Offer> offers) {
     if (plansDay(standing.step())) {
       String begins = standing.planned().isPresent() ? "Change the day of: " : "Plan the day of: ";
@@ -107,8 +110,8 @@ record Offers(
   }
 
   /**
-   * Whether a day is planned for a step: others are counted from that plan, or rules keep the step
-   * off some days. What a body decides gets its day with the meeting.
+   * Returns whether a step takes a planned date: other deadlines count from it, or rules exclude
+   * some days. A body's decision takes its date from the meeting instead.
    */
   private boolean plansDay(Step step) {
     boolean atMeeting = step instanceof Step.Decision && step.owner() instanceof Owner.OfBody;
@@ -127,7 +130,7 @@ record Offers(
     return standing.place().map(again::contains).orElse(false);
   }
 
-  /** A decision that was sent back has to answer what sent it back. */
+  /** The label of a decision that was sent back names the endorsement it must respond to. */
   private String label(StepStanding standing) {
     String name = standing.step().name();
     return standing.state() != State.RETURNED
@@ -167,7 +170,7 @@ record Offers(
         act, standing.step().id(), label, refused(act, standing), options, asked(standing.step()));
   }
 
-  /** A plan may be made for a later day, so only what is done now can be too early. */
+  /** Only immediate acts can be too early; a plan can be made for a later day. */
   private List<Reason> refused(Act act, StepStanding standing) {
     List<Reason> reasons = new ArrayList<>(standing.waitsFor());
     if (act == Act.DO || act == Act.DECIDE || act == Act.ENDORSE) {
@@ -211,7 +214,7 @@ record Offers(
         .toList();
   }
 
-  /** What a body settles is settled at a meeting, which is set first. */
+  /** A body settles at a meeting, which has to be scheduled first. */
   private void settle(
       StepStanding standing, Step.Decision decision, String begins, List<Offer> offers) {
     Optional<Owner> who = standing.takenBy(facts);
@@ -250,7 +253,9 @@ record Offers(
                         + "” goes is not set by this framework."));
   }
 
-  /** Up to the next rung, when there is one. Its only option is the number of that rung. */
+  /**
+   * Offers escalation to the next level, if there is one. The only option is that level's number.
+   */
   private Optional<Offer> escalate(Step step, OnLadder at) {
     return at.next(facts)
         .filter(next -> at.settles(facts).isPresent() && next.owner().isPresent())

@@ -13,8 +13,8 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * Hears who answers for an agency in a case. The business unit sets its contact, who names the
- * others.
+ * Validates changes to who represents an agency in a case. The business unit sets the agency's
+ * contact, who names the others.
  */
 record PartJudge(CaseContext context, CaseFile caseFile, Judgement judgement) {
 
@@ -79,7 +79,10 @@ record PartJudge(CaseContext context, CaseFile caseFile, Judgement judgement) {
     return context.framework().register().agencyName(agency);
   }
 
-  /** Whether they say who answers for it; if not, the judgement knows why. */
+  /**
+   * Returns whether the caller may name the agency's representatives, and records the reason if
+   * not.
+   */
   private boolean mayName(String agency, boolean contact) {
     PersonId by = context.proposal().by().person();
     if (context.runs()) {

@@ -14,7 +14,10 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 import org.candour.time.When;
 
-/** Whether a decision may be put on the agenda of a meeting. Planning ahead is always possible. */
+/**
+ * Validates putting a decision on a meeting's agenda, and planning the date of a step. Planning
+ * ahead is always allowed.
+ */
 final class PlanJudge {
   private PlanJudge() {}
 
@@ -32,7 +35,10 @@ final class PlanJudge {
             });
   }
 
-  /** A body answers a decision of others at a meeting too; nothing else goes on an agenda. */
+  /**
+   * A body can also endorse another's decision at a meeting. No other kind of step goes on an
+   * agenda.
+   */
   private static void answered(
       SittingPlanned it, StepStanding standing, CaseContext context, Judgement judgement) {
     Step step = standing.step();
@@ -55,7 +61,7 @@ final class PlanJudge {
         .toMend("Ask the business unit to put it on the agenda.");
   }
 
-  /** A step may be planned for a day by whoever owes it, or by the business unit. */
+  /** Validates a planned date, which the step's owner or the business unit may set. */
   static void day(DayPlanned it, CaseContext context, Judgement judgement) {
     context
         .review(it.review(), judgement)
@@ -135,8 +141,8 @@ final class PlanJudge {
   }
 
   /**
-   * It comes with an entry in the body's journal, where it is judged whether the meeting may be
-   * called off.
+   * This event accompanies an entry in the body's journal, which is where the cancellation is
+   * validated.
    */
   static void calledOff(
       SittingCalledOff it, CaseContext context, CaseFile caseFile, Judgement judgement) {
@@ -154,7 +160,10 @@ final class PlanJudge {
     judgement.against(context.stranger());
   }
 
-  /** What no day is left for stays in the record, without the date: it may be a personal one. */
+  /**
+   * Notes each following step that is left no time. The date is omitted because it may be personal
+   * data.
+   */
   private static void leavesTime(
       String review, StepStanding standing, When on, CaseContext context, Judgement judgement) {
     context.assessment().review(review).stream()

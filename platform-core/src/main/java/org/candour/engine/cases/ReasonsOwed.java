@@ -15,15 +15,15 @@ import org.candour.rule.Enforcement;
 import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 
-/** For what a step takes a reason in a case with these facts. */
+/** Determines when a step requires a stated reason, given the facts of the case. */
 record ReasonsOwed(Step step, Facts facts) {
 
-  /** Before it is known how a body meets. */
+  /** Returns the requirements that apply before it is known how the body will meet. */
   Stream<Reason> beforehand() {
     return owed(Optional.empty());
   }
 
-  /** Once it is taken, at a meeting where it is a body's. */
+  /** Returns the requirements that apply when the step is taken, at a meeting if a body owns it. */
   Stream<Reason> owed(Optional<Sitting> at) {
     return step.guard().reasons().stream().flatMap(its -> owed(its, at));
   }
@@ -58,12 +58,12 @@ record ReasonsOwed(Step step, Facts facts) {
             + ".");
   }
 
-  /** It is never refused outright: it asks for the reason. */
+  /** Never refuses outright: the user is asked for a reason instead. */
   private static Rule yielding(Rule rule) {
     return rule.level() == Enforcement.REFUSE ? rule.at(Enforcement.REFUSE_UNLESS_REASON) : rule;
   }
 
-  /** A body meets online where none of its seats is taken in the room. */
+  /** A meeting counts as remote if no seated member is in the room. */
   private static Optional<Mode> held(Sitting at) {
     List<Attendee> seated = at.present().stream().filter(one -> one.seat().isPresent()).toList();
     return seated.isEmpty()

@@ -17,9 +17,9 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * Who says whether what was recorded of a meeting is right: whoever is recorded as having been
- * there. What a member recorded is confirmed by whoever chaired that meeting or by the business
- * unit, and by nobody for themself.
+ * Validates a response to the record of a meeting, which must come from a recorded attendee. An
+ * entry recorded by a member is confirmed by that meeting's chair or by the business unit, never by
+ * its own author.
  */
 record RecordAnswerJudge(
     RecordAnswered it, CaseContext context, CaseFile caseFile, Judgement judgement) {
@@ -100,7 +100,7 @@ record RecordAnswerJudge(
         .flatMap(of -> context.assessment().review(of.review()).flatMap(r -> r.step(of.step())));
   }
 
-  /** Somebody may have decided it otherwise meanwhile. */
+  /** The step may have been decided differently in the meantime. */
   private void stillOpen(KnownEntry entry) {
     step(entry)
         .filter(step -> step.state() == StepStanding.State.MET)
@@ -108,7 +108,7 @@ record RecordAnswerJudge(
         .ifPresent(step -> judgement.against(DecisionJudge.decided(step)));
   }
 
-  /** Who was there may have been corrected since. */
+  /** The attendance may have been corrected since. */
   private void stillValid(KnownEntry entry, Sitting sitting) {
     step(entry)
         .filter(step -> step.step() instanceof Step.Decision)

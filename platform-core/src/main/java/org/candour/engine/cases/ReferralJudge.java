@@ -18,8 +18,8 @@ import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
 /**
- * Whether a referral is complete and comes from somebody who may refer. It never decides whether
- * the tests are met.
+ * Validates that a referral is complete and comes from a permitted referrer. It never decides
+ * whether the review's criteria are met.
  */
 public final class ReferralJudge {
   private ReferralJudge() {}
@@ -52,7 +52,10 @@ public final class ReferralJudge {
         .forEach(t -> judgement.found(t.test().rule(), t.finding()));
   }
 
-  /** A person refers for an agency they act for; the business unit takes in what others send. */
+  /**
+   * A user refers for an agency they represent; the business unit records referrals received from
+   * others.
+   */
   private static void agency(String agency, CaseContext context, Judgement judgement) {
     if (!context.framework().agencies().containsKey(agency)) {
       judgement.against(
@@ -119,7 +122,7 @@ public final class ReferralJudge {
                 .orElse("Check the facts, or choose another type of review."));
   }
 
-  /** The questions put at one point, and the answers given. */
+  /** Validates the answers to one set of questions. */
   static final class Asks {
     private Asks() {}
 
@@ -144,6 +147,6 @@ public final class ReferralJudge {
     return Reason.input(id, "No question called “" + id + "” is asked here." + nearest);
   }
 
-  /** The answer under which the reason for going against a rule is kept. */
+  /** The answer key that holds the reason for overriding a rule. */
   public static final String WHY = "why";
 }

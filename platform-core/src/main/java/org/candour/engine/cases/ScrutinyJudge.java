@@ -16,9 +16,9 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * What a scrutineer says of a case, and how a challenge is answered. Beside what the framework
- * itself gives them to do, a scrutineer writes nothing else in a case: that the two stay apart is
- * the service's rule, not a partnership's.
+ * Validates a scrutineer's notes on a case and the answers to challenges. Apart from steps that the
+ * framework assigns to them, a scrutineer writes nothing else in a case. This separation is the
+ * product's rule, not a partnership's.
  */
 public final class ScrutinyJudge {
   private ScrutinyJudge() {}
@@ -56,7 +56,7 @@ public final class ScrutinyJudge {
     says(it.answers(), "Say what the partnership answers.", judgement);
   }
 
-  /** Whether they have something to decide in the case. */
+  /** Returns whether the caller owns an outstanding decision in the case. */
   private static boolean decides(CaseContext context) {
     return context.assessment().reviews().stream()
         .flatMap(review -> review.steps().stream())
@@ -65,7 +65,7 @@ public final class ScrutinyJudge {
         .anyMatch(context::holds);
   }
 
-  /** Whoever decides has a challenge in front of them, and answers it first. */
+  /** Open challenges must be answered before a decision is taken. */
   static void beforeDeciding(CaseContext context, CaseFile caseFile, Judgement judgement) {
     int open = unanswered(KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()));
     if (open > 0 && context.reported()) {
@@ -83,7 +83,7 @@ public final class ScrutinyJudge {
     }
   }
 
-  /** What is challenged is answered before its words are gone. */
+  /** A challenge must be answered before its text is erased. */
   static void erased(ValuesErased it, CaseFile caseFile, Judgement judgement) {
     List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, caseFile.journal());
     boolean open =
@@ -97,13 +97,13 @@ public final class ScrutinyJudge {
     }
   }
 
-  /** How many challenges of a case nobody has answered. */
+  /** Counts a case's unanswered challenges. */
   public static int unanswered(List<KnownEntry> known) {
     return (int)
         known.stream().filter(k -> isChallenge(k) && !isAnswered(k.place(), known)).count();
   }
 
-  /** How many notes of a scrutineer stand in a case. */
+  /** Counts a case's current scrutineer's notes. */
   public static int notes(List<KnownEntry> known) {
     return (int)
         known.stream().filter(k -> k.stands() && k.what() instanceof ScrutinyNoted).count();

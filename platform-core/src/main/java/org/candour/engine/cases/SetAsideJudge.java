@@ -20,8 +20,8 @@ import org.candour.rule.Rule;
 import org.candour.time.When;
 
 /**
- * Whether a case may be closed because it was opened by mistake, and what may still be done in one
- * that was. It is taken back by withdrawing the entry.
+ * Validates closing a case that was opened by mistake, and restricts what can be done in it
+ * afterwards. The closure is reversed by withdrawing its entry.
  */
 final class SetAsideJudge {
   private static final String INSTEAD = "instead";
@@ -29,7 +29,10 @@ final class SetAsideJudge {
 
   private SetAsideJudge() {}
 
-  /** Whether nobody else has to hear it: it closes the case as a mistake, or comes after that. */
+  /**
+   * Returns true if no further validation is needed: the event closes the case as a mistake, or is
+   * refused because the case is already closed that way.
+   */
   static boolean heard(Happening what, CaseContext context, Judgement judgement) {
     if (context.assessment().mistake().isPresent() && !isStillDone(what)) {
       judgement.against(context.assessment().mistake().get().reason());
@@ -42,7 +45,7 @@ final class SetAsideJudge {
     return false;
   }
 
-  /** What is recorded can always be put right or erased, kept from people, and scrutinised. */
+  /** Corrections, erasure, retention, access changes and scrutiny always remain possible. */
   static boolean isStillDone(Happening what) {
     return what instanceof Corrected
         || what instanceof ValuesErased
@@ -83,7 +86,7 @@ final class SetAsideJudge {
     return answers.get(REASON) instanceof Value.Text text && !text.text().isBlank();
   }
 
-  /** What was decided others may have gone by, whoever decides it. */
+  /** Requires a reason if a decision was taken, because others may have relied on it. */
   private static Reason decided(StepStanding step) {
     Rule its = step.step().rule();
     Rule asked =

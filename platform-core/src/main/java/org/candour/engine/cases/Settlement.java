@@ -18,8 +18,8 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * Whether a disagreement may be settled: by the rung it has come to, and where that is a body, at a
- * meeting of it like any other decision of the body.
+ * Validates the settlement of a disagreement by the escalation level it has reached. If that is a
+ * body, the settlement is validated like any other decision of the body.
  */
 record Settlement(
     DisagreementSettled it, StepStanding standing, CaseContext context, Judgement judgement) {
@@ -31,7 +31,7 @@ record Settlement(
     DecisionJudge.tests(it.review(), context, judgement);
   }
 
-  /** Whether it can be settled so now, whoever settles it. */
+  /** Checks that this settlement is possible now, regardless of who makes it. */
   void possible(CaseFile caseFile) {
     Step.Decision step = (Step.Decision) standing.step();
     open(step);
@@ -49,7 +49,7 @@ record Settlement(
     return step.ladder().map(context.framework().ladders()::get);
   }
 
-  /** It is settled once, and again only when the settlement has to be looked at again. */
+  /** A disagreement is settled once, unless the settlement needs reconsidering. */
   private void open(Step.Decision step) {
     if (standing.state() != State.WITH_LADDER && standing.onRung().isPresent()) {
       if (standing.state() == State.MET && !context.toLookAtAgain(standing)) {
@@ -88,7 +88,7 @@ record Settlement(
     }
   }
 
-  /** At a meeting of it, or by what its members agreed to, each for their own part. */
+  /** A body settles at a meeting or by the individual agreement of its members. */
   private void ofBody(
       Ladder ladder, int from, Step.Decision step, Owner.OfBody body, CaseFile caseFile) {
     OnLadder at =
@@ -116,14 +116,16 @@ record Settlement(
     }
   }
 
-  /** Who may say at all that a body settled it, before it is asked at which meeting. */
+  /**
+   * Checks that the caller may record the body's settlement at all, before asking for the meeting.
+   */
   private void mayTell(Ladder ladder, Step.Decision step, Owner.OfBody body) {
     if (!context.runs()) {
       judgement.against(context.mayAct(body, ladder.rule(), "Settle: " + step.name()));
     }
   }
 
-  /** Whether this is a rung that the question has not come to. */
+  /** Returns whether the settlement comes from a higher level than the disagreement has reached. */
   private boolean skips(Ladder ladder, Ladder.Reached reached, Owner settles) {
     Stream<Owner> higher =
         IntStream.rangeClosed(reached.number() + 1, ladder.rungs().size())

@@ -17,14 +17,14 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * Whether something comes too early or too late. Too early may be refused; too late is marked, and
- * only a plan that can still be changed is asked about.
+ * Checks whether a step is early or late. Too early may be refused. Too late is only flagged,
+ * except that a plan, which can still be changed, may need a reason.
  */
 record Timing(Framework framework, StepStanding standing, Judgement judgement) {
   private static final String LEFT_OUT =
       " The date is not repeated here, because it was counted from a personal fact.";
 
-  /** What is done at this time. */
+  /** Checks a step completed at this time. */
   void done(When when) {
     for (Due due : standing.due()) {
       early(due, when, "happened");
@@ -35,9 +35,9 @@ record Timing(Framework framework, StepStanding standing, Judgement judgement) {
   }
 
   /**
-   * What is planned for this time.
+   * Checks a step planned for this time.
    *
-   * @param input the field that says when, for the reasons
+   * @param input the field that holds the time, for error messages
    */
   void planned(When when, String input) {
     for (Due due : standing.due()) {
@@ -49,9 +49,9 @@ record Timing(Framework framework, StepStanding standing, Judgement judgement) {
   }
 
   /**
-   * What is corrected to have been at this time. When it was is said as it was, so nothing is
-   * refused, and a rule that did not allow such a day is marked: whoever corrects goes past none
-   * unseen. That it was late shows in the date itself.
+   * Checks a corrected time. A correction records what happened, so nothing is refused, but a day
+   * that a rule did not allow is flagged so that a correction cannot bypass the rule unnoticed.
+   * Lateness is evident from the date itself.
    */
   void corrected(When when) {
     for (Due due : standing.due()) {
@@ -75,7 +75,7 @@ record Timing(Framework framework, StepStanding standing, Judgement judgement) {
     if (due.target()) {
       judgement.note(Optional.of(due.rule()), "Done after its target date." + how);
     } else {
-      // by how much would tell the date that is left out
+      // The amount of lateness would reveal the omitted date.
       String by =
           personal(due) ? "" : due.lateAt(when).map(": "::concat).map(l -> l + " late").orElse("");
       judgement.late(due.rule(), "Done after it was due" + by + "." + how);
@@ -87,7 +87,7 @@ record Timing(Framework framework, StepStanding standing, Judgement judgement) {
     barred(due, when).ifPresent(reason -> against(due, reason.about(input), "Not on this day: “"));
   }
 
-  /** Why it may not be done on such a day, whatever else is so. */
+  /** Returns the refusal if the day is a blackout day. */
   static Optional<Reason> barred(Due due, When when) {
     return due.barred()
         .filter(days -> days.holds(when.day()))
@@ -140,7 +140,7 @@ record Timing(Framework framework, StepStanding standing, Judgement judgement) {
         reason, personal(due) ? begins + due.stepName() + "”." + LEFT_OUT : reason.says());
   }
 
-  /** Being late is never refused outright: a rule that refuses asks for the reason here. */
+  /** Lateness is never refused outright: a refusing rule asks for a reason instead. */
   private static Rule asked(Rule rule) {
     return rule.level() == Enforcement.REFUSE ? rule.at(Enforcement.REFUSE_UNLESS_REASON) : rule;
   }

@@ -1,4 +1,4 @@
-/** What may be written in a case: one judge for each kind of entry. */
+/** Assesses cases and validates their entries, with one validator for each kind of event. */
 @NullMarked
 package org.candour.engine.cases;
 

@@ -8,20 +8,20 @@ import org.candour.journal.Happening.DaysClosed;
 import org.candour.time.WorkingCalendar;
 
 /**
- * A day or a period that a partnership closed, and how that stands.
+ * A day or period on which a partnership is closed, with its status.
  *
- * @param entry the one that closed it
- * @param asked the entry that waits for a second person, while one does
+ * @param entry the entry that created it
+ * @param asked the entry awaiting a second person's approval, if any
  */
 public record Closure(Entry entry, State state, Optional<Entry> asked) {
-  /** How it stands. */
+  /** The status of a closure. */
   public enum State {
-    /** It is to be closed, and a second person has not answered yet. */
+    /** The closure is awaiting a second person's approval. */
     TO_CLOSE,
     CLOSED,
-    /** It is closed. It is to be open after all, and a second person has not answered yet. */
+    /** Still closed, with a reopening awaiting a second person's approval. */
     TO_OPEN,
-    /** It was taken back, or never came to count. */
+    /** Withdrawn, or never approved. */
     OPEN
   }
 
@@ -29,7 +29,7 @@ public record Closure(Entry entry, State state, Optional<Entry> asked) {
     return (DaysClosed) entry.what();
   }
 
-  /** Its name among the closures: where it stands in the partnership's journal. */
+  /** Returns the closure's id: the sequence number of its entry in the partnership's journal. */
   public long place() {
     return entry.place();
   }
@@ -46,12 +46,12 @@ public record Closure(Entry entry, State state, Optional<Entry> asked) {
     return what().name();
   }
 
-  /** Whether its days count as closed now. */
+  /** Returns whether its days currently count as closed. */
   public boolean counts() {
     return state == State.CLOSED || state == State.TO_OPEN;
   }
 
-  /** The days from one to another on which somebody may work: no Saturday and no Sunday. */
+  /** Returns the days from Monday to Friday in a range (inclusive). */
   public static List<LocalDate> weekdays(LocalDate from, LocalDate until) {
     return from.isAfter(until)
         ? List.of()

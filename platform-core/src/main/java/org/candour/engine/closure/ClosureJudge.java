@@ -15,13 +15,13 @@ import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Whether days may be closed, or opened again. These are rules of the service: a date that somebody
- * relies on is moved by whoever runs the partnership, and never into the past by one person alone.
+ * Validates closing and reopening days. These are the product's rules: only the business unit may
+ * move dates that people rely on, and a change that affects the past needs a second person.
  *
- * @param by who asks
- * @param runs whether they hold a post of the business unit
- * @param reported whether it is said to have happened elsewhere
- * @param calendar as it holds now
+ * @param by the caller
+ * @param runs whether the caller is in the business unit
+ * @param reported whether the change is reported as having happened elsewhere
+ * @param calendar the current calendar
  */
 public record ClosureJudge(
     PersonId by,
@@ -30,18 +30,18 @@ public record ClosureJudge(
     LocalDate today,
     Closures closures,
     WorkingCalendar calendar) {
-  /** The answer in which it is said why. */
+  /** The answer key that holds the reason. */
   public static final String REASON = "reason";
 
-  /** The most days that one closure has. A longer one is more likely a slip in the year. */
+  /** The maximum length of a closure, in days. A longer one is probably a mistyped year. */
   public static final int MOST_DAYS = 31;
 
-  /** The longest name of a closure. */
+  /** The maximum length of a closure's name. */
   public static final int LONGEST_NAME = 60;
 
   private static final int YEARS_AHEAD = 2;
 
-  /** Hears one of the three. */
+  /** Validates a closure, a reopening or a second person's response. */
   public void judge(Happening what, Judgement judgement) {
     if (!runs) {
       judgement.against(
@@ -67,7 +67,8 @@ public record ClosureJudge(
     judgement.against(name(it.name()));
     Optional<Reason> period = period(it.from(), it.until());
     judgement.against(period.or(() -> free(it)));
-    // what lies ahead makes nothing less overdue: what counts back from a later day is due sooner
+    // A future closure clears nothing that is overdue; deadlines counted back from a later day only
+    // move earlier.
     waits(it.from(), false, judgement);
   }
 
@@ -116,7 +117,8 @@ public record ClosureJudge(
   }
 
   /**
-   * No day is closed twice, so that each can be taken back alone; a bank holiday may lie within.
+   * Closures must not overlap, so that each can be withdrawn independently. They may include bank
+   * holidays.
    */
   private Optional<Reason> free(DaysClosed it) {
     List<LocalDate> days = Closure.weekdays(it.from(), it.until());
@@ -182,7 +184,7 @@ public record ClosureJudge(
     };
   }
 
-  /** What moves a date that may already have been missed is not for one person alone. */
+  /** A change that moves a deadline that may already have been missed needs a second person. */
   private void waits(LocalDate from, boolean clears, Judgement judgement) {
     if (from.isBefore(today)) {
       judgement.waits("It is about days that have passed, so a second person is asked to agree.");

@@ -11,13 +11,16 @@ import org.candour.journal.Happening.DaysAnswered;
 import org.candour.journal.Happening.DaysClosed;
 import org.candour.journal.Happening.DaysOpened;
 
-/** Every day and period that was ever closed, in the order in which they were entered. */
+/** All of a partnership's closures, past and present, in the order entered. */
 public record Closures(List<Closure> all) {
   public Closures {
     all = List.copyOf(all);
   }
 
-  /** As the journal of a partnership says. What has no effect yet waits for a second person. */
+  /**
+   * Reads the closures from a partnership's journal. An entry that is not yet effective is awaiting
+   * a second person.
+   */
   public static Closures in(List<Entry> journal) {
     Map<Long, Closure> byPlace = new LinkedHashMap<>();
     for (Entry entry : journal) {
@@ -49,19 +52,19 @@ public record Closures(List<Closure> all) {
     return closure.in(closed ? State.CLOSED : State.OPEN, Optional.empty());
   }
 
-  /** The one that was entered at this place. */
+  /** Finds the closure created at this sequence number. */
   public Optional<Closure> at(long place) {
     return all.stream().filter(closure -> closure.place() == place).findFirst();
   }
 
-  /** The one of which the entry at this place waits for a second person. */
+  /** Finds the closure whose entry at this sequence number is awaiting a second person. */
   public Optional<Closure> asking(long place) {
     return all.stream()
         .filter(closure -> closure.asked().filter(entry -> entry.place() == place).isPresent())
         .findFirst();
   }
 
-  /** Those that are closed or are to be. */
+  /** Returns the closures that are in force or awaiting approval. */
   public List<Closure> standing() {
     return all.stream().filter(closure -> closure.state() != State.OPEN).toList();
   }

@@ -6,30 +6,30 @@ import java.util.Optional;
 import org.candour.engine.progress.Due;
 
 /**
- * A date of a case that another calendar moves.
+ * A case deadline that a different calendar would move.
  *
- * @param before as it is due now; empty where nothing was
- * @param after as it would be due then; empty where nothing would be
+ * @param before the current deadline; empty if there is none
+ * @param after the deadline under the other calendar; empty if there would be none
  */
 public record MovedDate(Optional<Due> before, Optional<Due> after) {
-  /** What it means to whoever owes it, what needs a look first. */
+  /** The effect on the deadline's owner, most important first. */
   public enum Change {
     NO_LONGER_OVERDUE,
     BECOMES_OVERDUE,
     MOVES
   }
 
-  /** What needs a look first, then what was due first. */
+  /** Orders by importance, then by due date. */
   public static final Comparator<MovedDate> FIRST =
       Comparator.comparing(MovedDate::change)
           .thenComparing(moved -> moved.due().dueBefore().orElse(Instant.MAX));
 
-  /** As it is due now, else as it would be. */
+  /** Returns the current deadline, or the new one if there is none. */
   public Due due() {
     return before.or(() -> after).orElseThrow();
   }
 
-  /** Whether it is due on the same day after all, since closed days count in its limit. */
+  /** Returns whether the due date is unchanged, because closed days count towards its limit. */
   public boolean stays() {
     return before.flatMap(Due::dueBefore).equals(after.flatMap(Due::dueBefore));
   }
@@ -40,7 +40,7 @@ public record MovedDate(Optional<Due> before, Optional<Due> after) {
     return was == is ? Change.MOVES : was ? Change.NO_LONGER_OVERDUE : Change.BECOMES_OVERDUE;
   }
 
-  /** What is only aimed at is never overdue. */
+  /** A target date is never overdue. */
   private static boolean overdue(Due due) {
     return due.state() == Due.State.OVERDUE && !due.target();
   }

@@ -12,11 +12,11 @@ import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.Due;
 
 /**
- * What another calendar does to the dates of one case.
+ * The effect of a different calendar on one case's deadlines.
  *
- * @param all every date that differs, what needs a look first. With them are those that stay only
- *     because closed days count in them
- * @param outOfOrder what would be due only after something that has to wait for it
+ * @param all every deadline that changes, most important first, plus those that are unchanged only
+ *     because closed days count towards them
+ * @param outOfOrder steps that would fall due after a step that has to wait for them
  */
 public record MovedDates(List<MovedDate> all, List<OutOfOrder> outOfOrder) {
   public MovedDates {
@@ -24,7 +24,7 @@ public record MovedDates(List<MovedDate> all, List<OutOfOrder> outOfOrder) {
     outOfOrder = List.copyOf(outOfOrder);
   }
 
-  /** Which obligation it is, whatever its date. */
+  /** Identifies an obligation independently of its date. */
   private record Which(String review, String step, String rule, String owes, long anchor) {
     static Which of(Due due) {
       return new Which(
@@ -32,7 +32,7 @@ public record MovedDates(List<MovedDate> all, List<OutOfOrder> outOfOrder) {
     }
   }
 
-  /** Compares what is due by two calendars. */
+  /** Compares the deadlines of two assessments made with different calendars. */
   public static MovedDates between(Assessment before, Assessment after) {
     return new MovedDates(moved(before, after), OutOfOrder.since(before, after));
   }
@@ -57,7 +57,7 @@ public record MovedDates(List<MovedDate> all, List<OutOfOrder> outOfOrder) {
     return moved;
   }
 
-  /** Whether the days would move it if its limit went by the office. */
+  /** Returns whether the closure would move the deadline if its limit counted office days. */
   private static boolean stays(Due before, Due after) {
     return !byTheOffice(before).equals(byTheOffice(after));
   }

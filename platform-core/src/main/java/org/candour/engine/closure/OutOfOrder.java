@@ -24,15 +24,15 @@ import org.candour.time.Civil;
 import org.candour.time.Reckoning;
 
 /**
- * Two steps of which one has to wait for the other, and is due sooner: whoever takes all the time
- * allowed for the first does the second too late.
+ * A step that falls due sooner than its prerequisite. Using all the time allowed for the first
+ * makes the second late.
  *
- * @param first what comes first
- * @param next what has to wait for it
+ * @param first the prerequisite's deadline
+ * @param next the dependent step's deadline
  */
 public record OutOfOrder(Due first, Due next) {
 
-  /** Those that are so by one assessment and were not by another. */
+  /** Returns the conflicts in {@code after} that were not in {@code before}. */
   static List<OutOfOrder> since(Assessment before, Assessment after) {
     List<OutOfOrder> are = in(after).toList();
     if (are.isEmpty()) {
@@ -60,7 +60,7 @@ public record OutOfOrder(Due first, Due next) {
     return all.stream();
   }
 
-  /** What is due soonest of all that has to wait for this, where that is sooner than this is. */
+  /** Finds the dependent step that is due soonest, if it is due before this one. */
   private static Optional<OutOfOrder> soonest(
       ReviewStanding review, Due first, Map<String, Set<String>> waits) {
     return review.due().stream()
@@ -75,7 +75,10 @@ public record OutOfOrder(Due first, Due next) {
         .map(next -> new OutOfOrder(first, next));
   }
 
-  /** By when a step is done: its first limit, of the last agency where each owes it. */
+  /**
+   * Returns a step's effective deadline: its earliest limit, taking the latest agency if each
+   * agency owes it.
+   */
   private static Optional<Due> last(StepStanding step) {
     Map<String, Due> byOwner = new TreeMap<>();
     step.due().stream()
@@ -88,7 +91,7 @@ public record OutOfOrder(Due first, Due next) {
     return before(other).isBefore(before(one)) ? other : one;
   }
 
-  /** What is only aimed at makes nothing late. */
+  /** Target dates cannot make anything late. */
   private static boolean counts(Due due) {
     return due.isOpen() && !due.target() && due.dueBefore().isPresent();
   }
@@ -97,7 +100,7 @@ public record OutOfOrder(Due first, Due next) {
     return due.dueBefore().orElseThrow();
   }
 
-  /** All that a step has to wait for. One of several ways to it is not waited for. */
+  /** Returns all transitive prerequisites of a step. One of several alternatives does not count. */
   private static Set<String> waitsFor(ReviewType type, String step) {
     Set<String> all = new HashSet<>();
     Deque<String> left = new ArrayDeque<>(List.of(step));
@@ -117,7 +120,7 @@ public record OutOfOrder(Due first, Due next) {
     return step instanceof Step.Endorsement its ? Stream.concat(after, Stream.of(its.of())) : after;
   }
 
-  /** What that means, for whoever looks before it is so. */
+  /** Describes the conflict, for a preview. */
   public String says() {
     return "“"
         + first.stepName()

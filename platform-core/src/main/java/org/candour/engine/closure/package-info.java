@@ -1,4 +1,4 @@
-/** The days that a partnership closes itself, and the dates that move with them. */
+/** A partnership's local closure days, and the deadlines that they move. */
 @NullMarked
 package org.candour.engine.closure;
 

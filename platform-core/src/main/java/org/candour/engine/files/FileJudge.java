@@ -22,15 +22,16 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whether somebody may attach a file here: to a case whoever may say facts of it, to a step whoever
- * takes it, and everywhere the business unit, which receives what comes by other ways.
+ * Validates attaching a file. Any user who may record facts can attach to the case, and a step's
+ * owner can attach to the step. The business unit can attach anywhere, because it receives files
+ * sent by other routes.
  */
 public record FileJudge(Authority authority, PersonId person, Judgement judgement) {
 
   /**
-   * Hears it in the journal of a case.
+   * Validates an attachment in a case's journal.
    *
-   * @param stranger why this person may record nothing of the case, when that is so
+   * @param stranger supplies the refusal if the caller may record nothing in the case
    */
   public void judge(
       FileAttached it,
@@ -47,7 +48,10 @@ public record FileJudge(Authority authority, PersonId person, Judgement judgemen
     version(it, it.file(), journal);
   }
 
-  /** Hears it in the journal of a body; whether they keep its meetings was heard before. */
+  /**
+   * Validates an attachment in a body's journal. The caller's authority over its meetings has
+   * already been checked.
+   */
   public void judge(MeetingFileAttached it, List<Entry> journal) {
     version(it, it.file(), journal);
   }
@@ -76,7 +80,7 @@ public record FileJudge(Authority authority, PersonId person, Judgement judgemen
     }
   }
 
-  /** Evidence of what was done comes from whoever owes it. */
+  /** Evidence for an action comes from the agency that owns it. */
   private void onAction(FileAttached it, ActionStanding action, Framework framework) {
     it.agency().ifPresent(agency -> judgement.against(notByAgency()));
     if (!authority.runs(person) && !authority.speaksFor(person, action.agency())) {
@@ -121,7 +125,7 @@ public record FileJudge(Authority authority, PersonId person, Judgement judgemen
         .toMend("Leave the agency out.");
   }
 
-  /** What is replaced is a file that stands in the same place. */
+  /** A new version must replace a current file attached to the same target. */
   private void version(Happening it, AttachedFile file, List<Entry> journal) {
     if (file.replaces().isEmpty()) {
       return;
@@ -138,7 +142,7 @@ public record FileJudge(Authority authority, PersonId person, Judgement judgemen
     }
   }
 
-  /** What it is attached to; nothing where it attaches nothing. */
+  /** Returns the attachment's target, or an empty list if the event attaches nothing. */
   private static List<Object> where(Happening what) {
     if (what instanceof FileAttached it) {
       return List.of(it.review(), it.step(), it.agency());

@@ -1,4 +1,7 @@
-/** Files that are attached to what is recorded. Imports the rulings and how far a case has come. */
+/**
+ * Validation of files attached to the audit trail. Depends on the engine's validation results and
+ * case progress.
+ */
 @NullMarked
 package org.candour.engine.files;
 

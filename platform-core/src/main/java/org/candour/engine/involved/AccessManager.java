@@ -12,16 +12,22 @@ import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 import org.candour.tenancy.PersonId;
 
-/** What somebody may say about who opens a case. */
+/** The decisions about access to a case that one person may take. */
 public record AccessManager(
     Framework framework, Authority authority, Assessment now, PersonId person) {
 
-  /** Whether they answer requests: the business unit, and whoever the framework names. */
+  /**
+   * Returns whether the person decides access requests, as the business unit or as named by the
+   * framework.
+   */
   public boolean answers() {
     return runs() || framework.access().answeredBy().stream().anyMatch(this::holds);
   }
 
-  /** The body for which they answer only together with its other members; empty: not so. */
+  /**
+   * Returns the body with whose other members the person must decide jointly, or empty if there is
+   * none.
+   */
   public Optional<Owner.OfBody> together() {
     List<Owner> theirs =
         runs() ? List.of() : framework.access().answeredBy().stream().filter(this::holds).toList();
@@ -30,12 +36,18 @@ public record AccessManager(
         : Optional.empty();
   }
 
-  /** Whether they may declare a conflict of interest about others: also a chair in the case. */
+  /**
+   * Returns whether the person may declare a conflict of interest for others. The business unit and
+   * chairs in the case may.
+   */
   public boolean declares() {
     return runs() || chairs();
   }
 
-  /** The agencies for which they say who answers in the case: their own, or all for the unit. */
+  /**
+   * Returns the agencies whose representatives the person may name: those they are the contact for,
+   * or all for the business unit.
+   */
   public Set<String> namesFor(CaseFile caseFile) {
     return new Concerned(caseFile, now)
         .agencies().keySet().stream()
@@ -44,8 +56,8 @@ public record AccessManager(
   }
 
   /**
-   * Whether somebody is the contact of an agency in a case, or stands in while none is set: for
-   * whom the case opens then, whoever holds the policy's contact post before all others.
+   * Returns whether a person is an agency's contact in a case, or a stand-in while none is set.
+   * Holders of the policy's contact post take precedence over others with access.
    */
   public static boolean isContact(
       PersonId person, String agency, Authority authority, CaseFile caseFile) {

@@ -26,14 +26,14 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * What the journal of a case says of who may open it, beside what follows from posts, seats and
- * agencies. Expiry is not written: what was given ends with its last day.
+ * The access data in a case's journal, beyond what follows from posts, seats and agencies. Expiry
+ * is not recorded: a grant simply ends after its last day.
  *
- * @param excluded who has a conflict of interest in the case, and since when
- * @param waiting who asked and has not been answered, by person
- * @param given up to and with what day somebody may open it on request
- * @param declared what each person declared, by the ids of the framework
- * @param parts who answers for each agency, by its id
+ * @param excluded the people with a conflict of interest, and since when
+ * @param waiting the pending access requests, by person
+ * @param given the last day (inclusive) of each person's granted access
+ * @param declared the ids of the framework declarations that each person has made
+ * @param parts the representatives of each agency, by agency id
  */
 public record AccessRecord(
     Map<PersonId, When> excluded,
@@ -43,10 +43,10 @@ public record AccessRecord(
     Map<String, Part> parts) {
 
   /**
-   * Who answers for one agency in the case.
+   * One agency's representatives in the case.
    *
-   * @param contact who names the others; empty: none is set
-   * @param people all of them, the contact too
+   * @param contact the person who names the others; empty if none is set
+   * @param people all representatives, including the contact
    */
   public record Part(Optional<PersonId> contact, Set<PersonId> people) {
     static final Part NOBODY = new Part(Optional.empty(), Set.of());
@@ -68,10 +68,10 @@ public record AccessRecord(
     }
   }
 
-  /** A request that waits for an answer. */
+  /** A pending access request. */
   public record Request(PersonId person, When asked, Optional<String> reason) {}
 
-  /** The name under which the reason of such an entry is kept. */
+  /** The answer key that holds the reason in access events. */
   public static final String REASON = "reason";
 
   public static AccessRecord of(List<Entry> journal) {
@@ -114,7 +114,7 @@ public record AccessRecord(
     }
   }
 
-  /** Who answers for an agency. */
+  /** Returns an agency's representatives. */
   public Part part(String agency) {
     return parts.getOrDefault(agency, Part.NOBODY);
   }
@@ -126,7 +126,7 @@ public record AccessRecord(
         : Optional.empty();
   }
 
-  /** Whether somebody may open it on request on that day. */
+  /** Returns whether a person's granted access covers the day. */
   public boolean mayOnRequest(PersonId person, LocalDate day) {
     return Optional.ofNullable(given.get(person)).filter(until -> !day.isAfter(until)).isPresent();
   }

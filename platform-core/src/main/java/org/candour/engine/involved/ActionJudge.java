@@ -26,8 +26,8 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Whether an action may be agreed, changed, reported on or closed. The business unit keeps them;
- * the agency that owes one says how far it has come. Being late is marked.
+ * Validates agreeing, changing, reporting on and closing actions. The business unit manages
+ * actions, and the responsible agency reports progress. Lateness is flagged.
  */
 public record ActionJudge(
     Authority authority,
@@ -38,14 +38,13 @@ public record ActionJudge(
     Judgement judgement) {
   private static final String REASON = "reason";
 
-  /** Whether it is about actions. */
+  /** Returns whether the event is about actions or recommendations. */
   public static boolean hears(Happening what) {
     return what instanceof OnAction
         || what instanceof Recommended
         || what instanceof ActionsReminded;
   }
 
-  /** Hears it. */
   public void judge(Happening what) {
     if (what instanceof ActionReported it) {
       action(it.action()).ifPresent(its -> reported(it, its));
@@ -165,7 +164,7 @@ public record ActionJudge(
     return its;
   }
 
-  /** A review of the case, and a step of it if it came from one. */
+  /** Checks that the review exists in the case, and the step if one is given. */
   private void from(String review, Optional<String> step) {
     Optional<ReviewStanding> its =
         review.equals(ReviewType.OF_CASE) ? Optional.empty() : now.review(review);

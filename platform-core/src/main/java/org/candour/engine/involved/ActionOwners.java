@@ -7,18 +7,18 @@ import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
 
 /**
- * For whom an action opens though its case does not: whoever is named to do it, and whoever holds
- * the policy's contact post for its agency. Where nobody holds that, it opens for all who hold
- * something for the agency.
+ * Determines who has access to an action without access to its case: the named assignee and the
+ * holders of the policy's contact post at its agency. If that post is vacant, everyone with a role
+ * at the agency has access.
  */
 public record ActionOwners(Authority authority, Set<PersonId> excluded) {
 
-  /** Of a case, at a moment. */
+  /** Creates the owners for a case, as of the authority's instant. */
   public static ActionOwners of(CaseFile caseFile, Authority authority) {
     return new ActionOwners(authority, AccessRecord.of(caseFile.journal()).excluded().keySet());
   }
 
-  /** Whether this person is among them. */
+  /** Returns whether the person has access to the action. */
   public boolean has(PersonId person, ActionStanding action) {
     return !excluded.contains(person)
         && (answers(person, action.agency())
@@ -27,9 +27,10 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
   }
 
   /**
-   * Whether an action is for this person to do: nobody else where somebody is named.
+   * Returns whether the action is assigned to this person. If it has a named assignee, it is theirs
+   * alone.
    *
-   * @param opens whether its case opens for them
+   * @param opens whether the person has access to the case
    */
   public boolean isFor(PersonId person, ActionStanding action, boolean opens) {
     return !excluded.contains(person)
@@ -40,7 +41,7 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
             .orElseGet(() -> opens || answers(person, action.agency()));
   }
 
-  /** Whether this person answers for an agency without being named. */
+  /** Returns whether the person is responsible for an agency's actions without being named. */
   public boolean answers(PersonId person, String agency) {
     if (!authority.speaksFor(person, agency)) {
       return false;

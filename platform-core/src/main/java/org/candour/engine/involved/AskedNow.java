@@ -18,23 +18,23 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Something that a case asks of somebody now: a step to do, a decision to take, an answer to give.
- * Of a step that several agencies owe there is one for each of them.
+ * An outstanding task in a case: a duty, a decision or an endorsement. A step owed by several
+ * agencies has one task for each.
  *
- * @param name of the step
- * @param owner whose it is
- * @param before the first instant that is too late; empty where no clock is set
+ * @param name the name of the step
+ * @param owner the responsible party
+ * @param before the first instant that counts as late; empty if there is no deadline
  */
 public record AskedNow(
     String review, int version, String step, String name, Owner owner, Optional<Instant> before) {
   private static final String AGENCY = "agency:";
 
-  /** By what it is known while it is asked for. */
+  /** Returns the key that identifies the task while it is outstanding. */
   public String code() {
     return review + "/" + step + "/" + owner.code();
   }
 
-  /** Whether a body decides it, which it does at a meeting. */
+  /** Returns whether a body decides it, and so at a meeting. */
   public boolean atMeeting(Assessment now) {
     return owner instanceof Owner.OfBody
         && now.review(review)
@@ -43,12 +43,12 @@ public record AskedNow(
             .orElse(false);
   }
 
-  /** The last day on which it is in time. */
+  /** Returns the last day on which it is on time. */
   public Optional<LocalDate> lastDay() {
     return before.map(end -> Civil.dayOf(end.minusNanos(1000)));
   }
 
-  /** All that a case asks now. */
+  /** Returns all outstanding tasks of a case. */
   public static List<AskedNow> in(Assessment now) {
     return now.all().stream()
         .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step, now)))
@@ -92,7 +92,7 @@ public record AskedNow(
         review.review(), review.version(), step.step().id(), step.step().name(), owner, before);
   }
 
-  /** Whether it is for this person: it is theirs today, and the case opens for them. */
+  /** Returns whether this person holds the task's owning role today. */
   public boolean isFor(PersonId person, CaseFile caseFile, Authority authority, Assessment now) {
     return caseFile
         .frameworks()

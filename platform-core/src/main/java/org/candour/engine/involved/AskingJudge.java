@@ -18,11 +18,13 @@ import org.candour.pathway.TimeLimit;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** Whether agencies may be reminded, or asked with words or by a day of their own. */
+/**
+ * Validates reminding agencies, or sending them a request with a message or an individual deadline.
+ */
 public record AskingJudge(
     Authority authority, Framework framework, Facts facts, Proposal proposal, Judgement judgement) {
 
-  /** Hears it of a step as it stands. */
+  /** Validates the request against the step's current status. */
   public void judge(AgenciesAsked it, StepStanding standing) {
     if (!authority.runs(proposal.by().person())) {
       judgement.against(
@@ -60,7 +62,9 @@ public record AskingJudge(
         .collect(Collectors.joining(" or "));
   }
 
-  /** Past the policy's own day it is judged like whatever else goes past that rule. */
+  /**
+   * An individual deadline later than the policy's is treated like any other breach of that rule.
+   */
   private void day(AgenciesAsked it, StepStanding standing) {
     if (proposal.why().isEmpty()) {
       judgement.against(
@@ -106,7 +110,7 @@ public record AskingJudge(
         proposal.by().person(), authority.day(), authority.seats(framework, facts));
   }
 
-  /** Who may give more time by the policy; nobody where it says nothing of that. */
+  /** Returns who may grant an extension under the policy; empty if the policy does not say. */
   private static List<Owner> giving(StepStanding standing, Due due) {
     return standing.step().limits().stream()
         .filter(limit -> limit.rule().id().equals(due.rule().id()))

@@ -28,23 +28,23 @@ import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
 
 /**
- * Whom a case has to do with. It has to do with whoever owns a step that is or was live on its
- * path: it is open, was taken, is due on some day, was sent back or lies with a ladder. What only
- * waits on a branch that may never come concerns nobody yet.
+ * Finds the participants in a case: the owners of every step that is or has been active, meaning
+ * open, completed, dated, sent back or escalated. A step that is only waiting on a branch that may
+ * never be taken involves no one yet.
  */
 public record Concerned(CaseFile caseFile, Assessment whole) {
 
   /**
-   * One of them, by one thing.
+   * One participant and one reason for their involvement.
    *
-   * @param why as it follows what somebody has or does: a step by its name, "referred the case"
-   * @param by what kind of thing it is
+   * @param why a phrase to follow their name, such as a step name or "referred the case"
+   * @param by the kind of involvement
    * @param review the review it belongs to, or the case itself
-   * @param framework the version that the review goes by
+   * @param framework the version that the review uses
    */
   public record Concern(
       Owner owner, String why, By by, ReviewStanding review, Framework framework) {
-    /** Why it concerns an agency or a body, as it follows the name. */
+    /** Returns the reason as a phrase to follow the name of an agency or body. */
     public String says() {
       return by == By.STEP || by == By.REVIEWING || by == By.MORE_TIME ? "has " + why : why;
     }
@@ -54,23 +54,26 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
       return (by == By.REVIEWING || by == By.AGENDA) && !review.type().isOfCase();
     }
 
-    /** The same of an agency, with its name. */
+    /** Returns the reason preceded by an agency's name. */
     public String saysOf(String agency) {
       return framework.register().agencyName(agency) + " " + says();
     }
   }
 
-  /** By what a case concerns somebody. */
+  /** The kind of involvement. */
   public enum By {
     REFERRAL,
-    /** Named as involved. */
+    /** Named as an involved agency. */
     NAME,
     AGENDA,
     /** A task that needs only part of the review, or one that is not ready for its owner yet. */
     STEP,
     /** Deciding, endorsing, hearing an escalation of or writing the review. */
     REVIEWING,
-    /** A right to give more time, which a chair has alone: it makes nothing of it for the body. */
+    /**
+     * The right to grant an extension. A chair holds it personally, so it does not involve the
+     * body.
+     */
     MORE_TIME
   }
 
@@ -85,7 +88,7 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
                     .orElse(Stream.empty()));
   }
 
-  /** The agencies among them, each with every reason. */
+  /** Returns the participating agencies, each with all its reasons. */
   public Map<String, List<Concern>> agencies() {
     return all()
         .filter(concern -> concern.owner() instanceof Owner.OfAgency)
@@ -129,7 +132,7 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
         .filter(what -> ReviewRecord.reviewOf(what).equals(Optional.of(review.review())));
   }
 
-  /** By its steps, by their rights to give more time, and by ladders. */
+  /** Returns the participants by step ownership, extension rights and escalation. */
   private Stream<Concern> owners(ReviewStanding review, Framework framework) {
     Set<String> taken =
         entries(review)
@@ -191,8 +194,8 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
   }
 
   /**
-   * Where every agency is asked, the case has to do with each until it has answered: whoever turns
-   * out to be involved is then named as that.
+   * If every agency is asked, each participates until it has answered. Those found to be involved
+   * are then named as such.
    */
   private static Stream<Owner> owes(
       StepStanding standing, ReviewStanding review, Framework framework) {
@@ -204,7 +207,7 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
         : Stream.of(standing.step().owner());
   }
 
-  /** Where only those are asked who answered an earlier step, it is for nobody else. */
+  /** If a step is put only to agencies that answered an earlier step, it involves no others. */
   private static boolean mayBeAsked(String agency, Step step, ReviewStanding review) {
     return step.guard().answered().isEmpty()
         || step.guard().answered().stream()
@@ -220,7 +223,7 @@ public record Concerned(CaseFile caseFile, Assessment whole) {
         : Stream.of(owner);
   }
 
-  /** Those who have it, and those it came past. */
+  /** Returns the owners of the current escalation level and of the levels already passed. */
   private Stream<Owner> rungs(OnLadder at) {
     int reached = at.with(whole.facts()).map(Ladder.Reached::number).orElse(at.from());
     return Stream.iterate(

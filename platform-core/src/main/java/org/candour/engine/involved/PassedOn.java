@@ -13,12 +13,12 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 
 /**
- * To whom a policy passes on what was agreed after a review: whom those duties tell that come right
- * after the step from which it came.
+ * Determines who is told of a review's recommendations and actions: the recipients of the duties
+ * that directly follow the step they came from.
  */
 public record PassedOn(ReviewStanding review, ActionPlan plan) {
 
-  /** The duties that pass on all that came from this review. */
+  /** Returns the duties that pass on this review's recommendations and actions. */
   public List<StepStanding> all() {
     Set<String> steps = new HashSet<>();
     plan.recommendations().stream()
@@ -32,7 +32,9 @@ public record PassedOn(ReviewStanding review, ActionPlan plan) {
     return after(steps).toList();
   }
 
-  /** Who is told of an action, by the step that it or its recommendation came from. */
+  /**
+   * Returns who is told of an action, based on the step that it or its recommendation came from.
+   */
   public List<Owner> whom(ActionStanding action) {
     Set<String> steps = new HashSet<>();
     action.step().ifPresent(steps::add);

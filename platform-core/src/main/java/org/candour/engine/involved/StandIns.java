@@ -12,13 +12,13 @@ import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
 
 /**
- * Who answers for an agency at a moment as long as no contact has been set for it in a case:
- * whoever holds the post that every agency is to have one of; where nobody does, its members of the
- * body that decides on the review; where there are none, everybody who holds something for it.
+ * Determines who represents an agency in a case until a contact is set: the holders of the post
+ * that every agency must fill; failing that, its members of the body that decides the review;
+ * failing that, everyone with a role at the agency.
  */
 public record StandIns(Authority authority) {
 
-  /** Who holds the policy's contact post for this agency. */
+  /** Returns the holders of the policy's contact post at this agency. */
   public Set<PersonId> contacts(String agency) {
     return authority.framework().stream()
         .flatMap(framework -> framework.posts().values().stream())
@@ -30,8 +30,8 @@ public record StandIns(Authority authority) {
   }
 
   /**
-   * Whether this agency has members of its own on a body. Whoever is there for the business unit,
-   * or scrutinises, speaks for no agency.
+   * Returns whether the agency has its own members on a body. Business unit staff and scrutineers
+   * represent no agency.
    */
   public boolean sits(String agency, Body body, Register register) {
     Seating seating = new Seating(register, body, authority.held());

@@ -14,11 +14,9 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.TimeLimit;
 import org.candour.tenancy.PersonId;
 
-/**
- * Something in a case that is for somebody to do: what they hold lets them, or they record for all.
- */
+/** An action in a case that a person may take, through a role they hold or as the business unit. */
 public record Theirs(String review, String step, Offer.Act act) {
-  /** Everything that a case offers. */
+  /** Returns every action available in a case. */
   public static Set<Theirs> all(Assessment now) {
     return now.all().stream()
         .flatMap(review -> review.offers().stream().map(offer -> of(review, offer)))
@@ -29,7 +27,7 @@ public record Theirs(String review, String step, Offer.Act act) {
     return new Theirs(review.review(), offer.step(), offer.act());
   }
 
-  /** What of it is for this person. */
+  /** Returns the available actions that this person may take. */
   public static Set<Theirs> of(PersonId person, CaseFile caseFile, Assessment now) {
     Authority authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
     return authority.runs(person)
@@ -69,7 +67,7 @@ public record Theirs(String review, String step, Offer.Act act) {
         .orElse(false);
   }
 
-  /** Who may do it, but for the business unit. */
+  /** Returns who may take the action, apart from the business unit. */
   private static Stream<Owner> whose(StepStanding step, Offer.Act act, Assessment now) {
     Stream<Owner> taker = step.takenBy(now.facts()).stream();
     return switch (act) {
@@ -84,7 +82,7 @@ public record Theirs(String review, String step, Offer.Act act) {
     };
   }
 
-  /** Whether an agency of theirs has still to answer. */
+  /** Returns whether one of the person's agencies has yet to answer. */
   private static boolean owes(StepStanding step, PersonId person, Authority authority) {
     Set<String> agencies = authority.held().agenciesOf(person, authority.day());
     return !authority.scrutinises(person)

@@ -13,14 +13,14 @@ import org.candour.journal.Happening.RecordAnswered;
 import org.candour.tenancy.PersonId;
 
 /**
- * Somebody who is recorded as having been at a meeting and has not said whether that is right.
+ * A recorded meeting attendance that the person has not yet confirmed or disputed.
  *
- * @param place the entry that rests on the meeting
+ * @param place the sequence number of the entry that relies on the meeting
  * @param at when it was recorded
- * @param waits whether it counts only once it is confirmed
+ * @param waits whether the entry counts only after confirmation
  */
 public record ToConfirm(PersonId person, long place, Instant at, boolean waits) {
-  /** Everybody of whom a case says so, but for whoever recorded it. */
+  /** Returns all unconfirmed attendances in a case, except those of each entry's author. */
   public static List<ToConfirm> in(List<Entry> journal) {
     List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, journal);
     Set<Said> said = new HashSet<>();

@@ -1,4 +1,4 @@
-/** Whom a case concerns: who asked to open it, who is kept from it, who answers for an agency. */
+/** The people involved in a case: access requests, exclusions and agency representatives. */
 @NullMarked
 package org.candour.engine.involved;
 

@@ -18,8 +18,8 @@ import org.candour.journal.Happening.Arrived;
 import org.candour.rule.Reason;
 
 /**
- * Whether somebody may come in as what they are entered as. A member needs a seat in the body for
- * at least one case on the agenda; others may attend without one.
+ * Validates the capacity in which a person is recorded as arriving. A member needs a seat on the
+ * body for at least one case on the agenda; others may attend without one.
  */
 record ArrivalJudge(
     BodyFile bodyFile,

@@ -15,17 +15,17 @@ import org.candour.journal.Happening.MeetingCalled;
 import org.candour.tenancy.PersonId;
 
 /**
- * How often the members of a body were at its meetings. One that was called off, or at which nobody
- * is recorded, counts against nobody.
+ * Calculates the attendance of a body's members. Cancelled meetings and meetings with no recorded
+ * attendance are not counted.
  */
 public record AttendanceFigures(BodyFile bodyFile, Instant now) {
 
   /**
-   * One member.
+   * One member's attendance.
    *
-   * @param meetings how many were held while they held a seat
-   * @param apologies to how many they did not come, and had said so
-   * @param deputies to how many of those they sent a deputy, who came
+   * @param meetings the meetings held while they had a seat
+   * @param apologies the meetings they missed with apologies
+   * @param deputies those missed meetings that their deputy attended
    */
   public record Member(
       PersonId person, List<String> seats, int meetings, int came, int apologies, int deputies) {
@@ -44,7 +44,7 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
     }
   }
 
-  /** Since a day, in the order in which they were first expected. */
+  /** Returns attendance since a day, in the order in which members were first expected. */
   public List<Member> since(LocalDate first) {
     Map<PersonId, Member> members = new LinkedHashMap<>();
     meetings()

@@ -18,7 +18,7 @@ import org.candour.journal.Happening.ValuesErased;
 import org.candour.journal.Subject;
 import org.candour.rule.Reason;
 
-/** Judges a proposal to a body's journal: meetings, agendas and who came and went. */
+/** Validates a proposal for a body's journal: meetings, agendas and attendance. */
 public record BodyAdmission(BodyFile bodyFile, Proposal proposal) {
 
   public Ruling rule() {
@@ -48,14 +48,14 @@ public record BodyAdmission(BodyFile bodyFile, Proposal proposal) {
         : new Ruling.Refused(refused.stream().distinct().toList());
   }
 
-  /** The journal of the duties that stand with no body is a body's without one. */
+  /** Duties that belong to no body are stored in a body journal with no body. */
   private boolean hasBody(Framework framework) {
     return bodyFile.body().equals(BodyFile.NO_BODY)
         ? proposal.what().stream().allMatch(DutyJudge::isAboutDuties)
         : framework.body(bodyFile.body()).isPresent() || isOfWhatIsKept();
   }
 
-  /** The meetings of a body that is no more are still kept, and erased. */
+  /** Retention and erasure still apply to the meetings of a body that no longer exists. */
   private boolean isOfWhatIsKept() {
     return !bodyFile.journal().isEmpty()
         && proposal.what().stream()

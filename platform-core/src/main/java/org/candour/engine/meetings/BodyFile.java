@@ -12,11 +12,10 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Everything the engine is given about one body and its meetings, as values.
+ * The engine's input for one body and its meetings, as immutable values.
  *
- * @param body its id; {@link #NO_BODY} for the duties that stand with none
- * @param cases what the meetings need of each case on an agenda, by case id: seats depend on its
- *     facts
+ * @param body the body id, or {@link #NO_BODY} for duties that belong to no body
+ * @param cases a summary of each case on an agenda, by case id; seats depend on its facts
  */
 public record BodyFile(
     String body,
@@ -25,7 +24,7 @@ public record BodyFile(
     WorkingCalendar calendar,
     Appointments appointments,
     Map<String, CaseSummary> cases) {
-  /** What stands for the body where duties stand with none. */
+  /** The body id for duties that belong to no body. */
   public static final String NO_BODY = "";
 
   public BodyFile {
@@ -33,12 +32,12 @@ public record BodyFile(
     cases = Map.copyOf(cases);
   }
 
-  /** The same, where these hold what they hold. */
+  /** Returns a copy with different appointments. */
   BodyFile held(Appointments others) {
     return new BodyFile(body, journal, frameworks, calendar, others, cases);
   }
 
-  /** The same with one more entry. */
+  /** Returns a copy with an entry appended. */
   BodyFile plus(Entry entry) {
     List<Entry> longer = new ArrayList<>(journal);
     longer.add(entry);
@@ -46,10 +45,10 @@ public record BodyFile(
   }
 
   /**
-   * The facts of a case, and the framework version and the type of each of its reviews.
+   * A case's facts, with the framework version and type of each of its reviews.
    *
-   * @param types by review; a review that is not in it is of a type not at hand
-   * @param excluded who has a conflict of interest in the case, and so stands aside from its items
+   * @param types the review types by review id; a missing review's type is unknown
+   * @param excluded the people with a conflict of interest, who stand aside from the case's items
    */
   public record CaseSummary(
       Facts facts,
@@ -62,17 +61,17 @@ public record BodyFile(
       excluded = Set.copyOf(excluded);
     }
 
-    /** A case in which nobody has a conflict of interest. */
+    /** Creates a summary with no conflicts of interest. */
     public CaseSummary(Facts facts, Map<String, Integer> versions, Map<String, String> types) {
       this(facts, versions, types, Set.of());
     }
 
-    /** A case of whose reviews the types are not at hand. */
+    /** Creates a summary without review types. */
     public CaseSummary(Facts facts, Map<String, Integer> versions) {
       this(facts, versions, Map.of());
     }
 
-    /** A case of which nothing is at hand. */
+    /** Returns the summary of a case for which no data is available. */
     static CaseSummary unknown() {
       return new CaseSummary(Facts.none(), Map.of());
     }

@@ -35,10 +35,11 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * Hears what is written in a body's journal.
+ * Validates the events of a body's journal.
  *
- * @param framework the version of the day on which it happened
- * @param authority who may write it: that goes by this moment, whatever day is said
+ * @param framework the version in force on the event's date
+ * @param authority the current authority; permission depends on the present, whatever the event's
+ *     date
  */
 record BodyJudges(
     BodyFile bodyFile,
@@ -140,12 +141,15 @@ record BodyJudges(
     }
   }
 
-  /** Somebody who left what they held earlier that day does not come in it any more. */
+  /**
+   * Uses the appointments at the time of the event, so that a role given up earlier that day no
+   * longer counts.
+   */
   private BodyFile then() {
     return bodyFile.held(bodyFile.appointments().at(times().at()));
   }
 
-  /** The meeting as it stood when this happened: what is reported may lie an hour back. */
+  /** Reads the meeting as of the event's time, which for a report may be in the past. */
   private Optional<MeetingStanding> meeting(String meeting) {
     return meeting(meeting, times().at());
   }

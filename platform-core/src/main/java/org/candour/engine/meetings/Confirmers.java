@@ -11,10 +11,10 @@ import org.candour.journal.Happening.ChairTaken;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Who confirms the minutes of a meeting. */
+/** Determines who confirms the minutes of a meeting. */
 public record Confirmers(BodyFile bodyFile, MeetingStanding meeting) {
 
-  /** Everybody who chaired, in order. */
+  /** Returns everyone who chaired, in order. */
   public List<PersonId> chaired() {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
         .filter(KnownEntry::stands)
@@ -25,8 +25,8 @@ public record Confirmers(BodyFile bodyFile, MeetingStanding meeting) {
   }
 
   /**
-   * Whoever chaired last. Where nobody is recorded as chairing, or they hold nothing here any more,
-   * any of the members who were there.
+   * Returns the last chair. If no chair is recorded, or they no longer have a role, returns the
+   * members who attended.
    */
   public List<PersonId> at(Instant moment) {
     Appointments held = bodyFile.appointments().at(moment);

@@ -26,15 +26,15 @@ import org.candour.journal.Happening.MeetingCalled;
 import org.candour.time.When;
 
 /**
- * What a partnership did outside any one review. What lies after the day that is asked about is
- * set.
+ * A partnership's activity outside individual reviews. Anything dated after the day in question is
+ * scheduled.
  *
- * @param meetings by body
- * @param done when duties were done, by duty
- * @param occasions what came up
- * @param live when reviews were live
- * @param begins the day on which this record begins: of what lies before it nothing is known.
- *     Empty: it is whole
+ * @param meetings the meetings, by body
+ * @param done when each duty was carried out, by duty
+ * @param occasions the occasions that arose
+ * @param live the periods during which reviews were active
+ * @param begins the first day covered, before which nothing is known; empty if the history is
+ *     complete
  */
 public record DutyHistory(
     Map<String, List<Held>> meetings,
@@ -49,7 +49,7 @@ public record DutyHistory(
     live = List.copyOf(live);
   }
 
-  /** A record that is whole. */
+  /** Creates a complete history. */
   public DutyHistory(
       Map<String, List<Held>> meetings,
       Map<String, List<Occurrences.Time>> done,
@@ -58,23 +58,22 @@ public record DutyHistory(
     this(meetings, done, occasions, live, Optional.empty());
   }
 
-  /** Nothing is known. */
+  /** Returns an empty history. */
   public static DutyHistory none() {
     return new DutyHistory(Map.of(), Map.of(), List.of(), List.of());
   }
 
-  /** The same, where the record begins on this day. */
+  /** Returns a copy that starts on this day. */
   public DutyHistory beginning(LocalDate day) {
     return new DutyHistory(meetings, done, occasions, live, Optional.of(day));
   }
 
   /**
-   * What one body did and set, as its journal says: the meetings that somebody came to or that are
-   * still to come, each on the day to which it was moved, and when the duties that stand with it
-   * were done.
+   * Reads one body's history from its journal: attended and future meetings, each on its latest
+   * date, and when the body's duties were carried out.
    *
-   * @param body empty for the duties that stand with none
-   * @param today the day that is asked about
+   * @param body the body id; empty for duties that belong to no body
+   * @param today the day in question
    */
   public static DutyHistory in(String body, List<Entry> journal, LocalDate today) {
     List<KnownEntry> all = KnownEntry.upTo(Instant.MAX, journal);
@@ -106,7 +105,7 @@ public record DutyHistory(
         .collect(Collectors.toSet());
   }
 
-  /** The same with what these cases show: their reviews, and the occasions among their steps. */
+  /** Returns a copy that adds these cases' reviews and the occasions arising from their steps. */
   public DutyHistory seenIn(Framework framework, List<Assessment> cases) {
     List<Occurrence> came = new ArrayList<>(occasions);
     List<Live> were = new ArrayList<>(live);
@@ -137,7 +136,7 @@ public record DutyHistory(
         .map(When::day);
   }
 
-  /** A review is live until nothing is left to be done in it. */
+  /** A review is active until it has no outstanding steps. */
   private static Live live(ReviewStanding review) {
     boolean over = review.steps().stream().allMatch(DutyHistory::done);
     Optional<LocalDate> last =

@@ -27,8 +27,8 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Whether a duty outside any one review may be recorded as done, and whether such an entry may be
- * taken back. Doing it late is marked, never refused.
+ * Validates recording a duty outside any review as done, and withdrawing such an entry. Lateness is
+ * flagged, never refused.
  */
 record DutyJudge(
     BodyFile bodyFile,
@@ -41,7 +41,7 @@ record DutyJudge(
       new Field(
           DutyDone.NOTE, "What came of it", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
-  /** What may stand in a journal that belongs to no body. */
+  /** Returns whether the event is allowed in a journal that belongs to no body. */
   static boolean isAboutDuties(Happening what) {
     return what instanceof DutyDone || what instanceof Corrected || what instanceof ValuesErased;
   }
@@ -74,7 +74,7 @@ record DutyJudge(
     return owner.isHeldBy(person(), authority.day(), authority.seats(framework, Facts.none()));
   }
 
-  /** Whoever owes it says that they did it; the business unit may report it for them. */
+  /** The owner records the duty, or the business unit reports it on their behalf. */
   private void mayDo(StandingDuty duty) {
     Owner owner = duty.owner();
     boolean reports = proposal.basis() == Basis.REPORT || owner instanceof Owner.Outside;
@@ -115,7 +115,7 @@ record DutyJudge(
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream().filter(KnownEntry::stands);
   }
 
-  /** It was overdue on the day it was done, as far as this journal tells. */
+  /** Flags the duty if, according to this journal, it was overdue on the day it was done. */
   private void late(DutyDone it, StandingDuty duty) {
     List<Recurring> before =
         new Routine(
@@ -131,7 +131,7 @@ record DutyJudge(
         .forEach(expected -> judgement.late(duty.rule(), expected.says()));
   }
 
-  /** Whether it corrects an entry that says that a duty was done, or can only be meant to. */
+  /** Returns whether the correction targets a duty entry, or could only be meant for one. */
   boolean mayBeOfADuty(Corrected it) {
     return bodyFile.body().equals(BodyFile.NO_BODY)
         || known(it).filter(known -> known.what() instanceof DutyDone).isPresent();

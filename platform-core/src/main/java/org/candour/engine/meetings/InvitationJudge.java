@@ -11,7 +11,7 @@ import org.candour.journal.Happening.MeetingLinked;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** How people join a meeting, and what they say of whether they come. */
+/** Validates a meeting's joining link and the replies to its invitations. */
 record InvitationJudge(
     BodyFile bodyFile,
     MeetingStanding meeting,
@@ -27,7 +27,10 @@ record InvitationJudge(
     }
   }
 
-  /** People answer for themselves, and the business unit for whoever rang it. */
+  /**
+   * Invitees reply for themselves. The business unit may record a reply it received, for example by
+   * telephone.
+   */
   void answered(MeetingAnswered it) {
     boolean unit = authority.runs(proposal.by().person());
     if (!unit && !it.person().equals(proposal.by().person())) {

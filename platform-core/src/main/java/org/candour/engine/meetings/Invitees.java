@@ -28,18 +28,18 @@ import org.candour.journal.Happening.MeetingMoved;
 import org.candour.tenancy.PersonId;
 
 /**
- * Who is expected at a meeting and what each of them has said: the members of the body, and whoever
- * is invited to an item. Seats that only some cases have expect nobody before such a case is on the
+ * The people expected at a meeting, with their replies: the body's members and anyone invited to an
+ * item. The holder of a conditional seat is expected only once a case that has that seat is on the
  * agenda.
  */
 public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
 
   /**
-   * Somebody who is expected.
+   * An expected attendee.
    *
-   * @param seats the names of the seats they hold; none: they are invited to an item
-   * @param said whether they come, and who comes in their place; empty: they have not answered
-   * @param deputies who may come in their place, by what they are appointed to
+   * @param seats the names of their seats; empty if they are invited to an item
+   * @param said their reply, including any deputy; empty if they have not replied
+   * @param deputies the people appointed to deputise for them
    */
   public record Invitee(
       PersonId person,
@@ -51,7 +51,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
       deputies = List.copyOf(deputies);
     }
 
-    /** Whether they have said that they do not come. */
+    /** Returns whether they have sent apologies. */
     public boolean apologises() {
       return said.filter(its -> !its.comes()).isPresent();
     }
@@ -61,7 +61,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
     return meeting.startsAt().day();
   }
 
-  /** All of them, the members first. */
+  /** Returns all invitees, members first. */
   public List<Invitee> all() {
     Optional<Framework> framework = bodyFile.frameworks().on(day());
     return framework
@@ -70,7 +70,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
         .orElse(List.of());
   }
 
-  /** Everybody who has it in their calendar: the deputies too that were named for it. */
+  /** Returns everyone who has the meeting in their calendar, including nominated deputies. */
   public List<PersonId> people() {
     Map<PersonId, PersonId> deputies = new HashMap<>();
     answered()
@@ -93,7 +93,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
         .map(MeetingAnswered.class::cast);
   }
 
-  /** What is known of one of them; empty where they are not expected. */
+  /** Finds an invitee. Returns empty if the person is not expected. */
   public Optional<Invitee> of(PersonId person) {
     return all().stream().filter(its -> its.person().equals(person)).findFirst();
   }
@@ -158,7 +158,10 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
         .map(BodyFile.CaseSummary::facts);
   }
 
-  /** What each said last. What was said before the meeting was moved was about another day. */
+  /**
+   * Returns each person's latest reply. Replies from before the meeting was moved were for another
+   * date and are discarded.
+   */
   private Map<PersonId, MeetingAnswered> said() {
     Map<PersonId, MeetingAnswered> said = new HashMap<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {

@@ -2,9 +2,9 @@ package org.candour.engine.meetings;
 
 import java.net.URI;
 
-/** The address at which people join a meeting online. */
+/** Validates the URL for joining a meeting online. */
 public final class JoiningLink {
-  /** What is asked for. */
+  /** The validation message. */
   public static final String ASKS =
       "Enter the whole address, as the invitation of the video service has it. It begins with"
           + " https://";
@@ -13,7 +13,10 @@ public final class JoiningLink {
 
   private JoiningLink() {}
 
-  /** Whether a text is one: everybody who is invited gets it, so it must lead somewhere safely. */
+  /**
+   * Returns whether the text is an HTTPS URL with a host and no user info. It is sent to every
+   * invitee, so it must be safe.
+   */
   public static boolean isOne(String text) {
     try {
       URI link = URI.create(text);

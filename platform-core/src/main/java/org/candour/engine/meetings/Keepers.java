@@ -11,11 +11,14 @@ import org.candour.body.appointment.HoldsSeat;
 import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
 
-/** Who keeps the meetings of a body: the business unit, and whoever may take a seat in it. */
+/**
+ * Determines who may record a body's meetings: the business unit and anyone eligible for a seat on
+ * the body.
+ */
 public final class Keepers {
   private Keepers() {}
 
-  /** Whether this person is among them, in whatever case they may take the seat. */
+  /** Returns whether the person is one of them, counting seats that apply only to some cases. */
   public static boolean are(PersonId person, String body, Authority authority) {
     List<Seat> seats =
         authority.framework().flatMap(f -> f.body(body)).map(Body::seats).orElse(List.of());

@@ -32,8 +32,8 @@ import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
 
 /**
- * Reads one meeting from the journal of its body: who is there at an instant and, item by item,
- * whether it is quorate. All that is known of the meeting is used, also what was typed up since.
+ * Reads one meeting from its body's journal: who is present at an instant, and whether each item is
+ * quorate. Uses everything known about the meeting, including entries recorded later.
  */
 public record MeetingReader(BodyFile bodyFile, Instant at) {
 
@@ -51,7 +51,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .flatMap(c -> read(moved(c, known), known));
   }
 
-  /** The meeting as if it had been called for the time to which it was moved last. */
+  /** Returns the meeting's calling event with its latest start time. */
   static MeetingCalled moved(MeetingCalled called, List<KnownEntry> known) {
     return known.stream()
         .filter(KnownEntry::stands)
@@ -64,7 +64,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .orElse(called);
   }
 
-  /** The meetings that are not held. */
+  /** Returns the ids of cancelled meetings. */
   static Set<String> calledOff(List<KnownEntry> known) {
     return known.stream()
         .filter(KnownEntry::stands)
@@ -119,7 +119,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
     return summary == null ? BodyFile.CaseSummary.unknown() : summary;
   }
 
-  /** Quorum, chair and votes go by the framework version of the item's review. */
+  /** Quorum, chair and votes follow the framework version of the item's review. */
   private Optional<ItemStanding> item(
       MeetingCalled called, ItemListed listed, List<KnownEntry> known, Presence presence) {
     int version = summary(listed).versions().getOrDefault(listed.review(), 0);
@@ -134,7 +134,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
                     .map(c -> item(called, listed, known, presence, f, c)));
   }
 
-  /** The kind of business an item is goes by the step it is about. */
+  /** An item's kind of business depends on its step. */
   private Optional<String> business(Framework framework, ItemListed listed) {
     return Optional.ofNullable(summary(listed).types().get(listed.review()))
         .flatMap(type -> Optional.ofNullable(framework.reviews().get(type)))
@@ -189,7 +189,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         invited(listed, known));
   }
 
-  /** Who is invited to an item and still is, in the order of the invitations. */
+  /** Returns an item's current invitees, in the order invited. */
   private static List<PersonId> invited(ItemListed listed, List<KnownEntry> known) {
     Set<PersonId> invited = new LinkedHashSet<>();
     for (KnownEntry one : known) {
@@ -211,9 +211,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /**
-   * An interest is in one item of one meeting; whenever it was declared, it holds for all of it.
-   */
+  /** An interest applies to the whole of one item at one meeting, whenever it was declared. */
   private static Set<PersonId> interests(ItemListed listed, List<KnownEntry> known) {
     return known.stream()
         .map(KnownEntry::what)

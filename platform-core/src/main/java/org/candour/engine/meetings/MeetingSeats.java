@@ -14,13 +14,14 @@ import org.candour.criteria.Facts;
 import org.candour.journal.Happening.Arrived;
 
 /**
- * Puts people in the seats they may take for a case. What is shown of them is their post or seat,
- * never their name.
+ * Assigns attendees to the seats they may take for a case. Attendees are shown by post or seat,
+ * never by name.
  */
 record MeetingSeats(Register register, Body body, Appointments appointments, LocalDate day) {
 
   /**
-   * How somebody is shown for the meeting as a whole: seated when they have a seat for any case.
+   * Returns an attendee for the meeting as a whole, seated if they have a seat for any of its
+   * cases.
    */
   Attendee once(Arrived arrived, List<Facts> cases) {
     return cases.stream()
@@ -31,7 +32,8 @@ record MeetingSeats(Register register, Body body, Appointments appointments, Loc
   }
 
   /**
-   * One attendee for each seat the person takes for this case; a guest when there is none for them.
+   * Returns one attendee for each seat that the person takes for this case, or a guest if they have
+   * none.
    */
   List<Attendee> all(Arrived arrived, Facts facts) {
     Set<String> posts = appointments.postsOf(arrived.person(), day);

@@ -12,11 +12,11 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.When;
 
 /**
- * How one meeting of a body stands: who is there and, item by item, whether it is quorate.
+ * The status of a body's meeting: who is present, and whether each item is quorate.
  *
- * @param startsAt when it is to begin, as it was last set
- * @param calledOff whether it is not held
- * @param chair who is in the chair: they took it last, and are there
+ * @param startsAt the latest scheduled start
+ * @param calledOff whether it is cancelled
+ * @param chair the person who last took the chair, if they are present
  */
 public record MeetingStanding(
     String body,
@@ -35,10 +35,10 @@ public record MeetingStanding(
     items = List.copyOf(items);
   }
 
-  /** What stands for how an item was concluded where somebody may not see that yet. */
+  /** The placeholder for an item's outcome that the viewer may not see yet. */
   public static final String NOT_SHOWN = "not shown to you yet";
 
-  /** The same without how these items were concluded, and without saying whether they were. */
+  /** Returns a copy that hides how, and whether, these items were concluded. */
   public MeetingStanding withholding(Set<String> some) {
     return new MeetingStanding(
         body,
@@ -53,7 +53,7 @@ public record MeetingStanding(
         items.stream().map(i -> some.contains(i.item()) ? i.withheld() : i).toList());
   }
 
-  /** The same with these items alone. */
+  /** Returns a copy with only these items. */
   public MeetingStanding only(Set<String> some) {
     return new MeetingStanding(
         body,
@@ -68,24 +68,23 @@ public record MeetingStanding(
         items.stream().filter(i -> some.contains(i.item())).toList());
   }
 
-  /** Whether anybody is recorded as having come. */
+  /** Returns whether any attendance is recorded. */
   public boolean attended() {
     return !present.isEmpty() || !left.isEmpty();
   }
 
-  /** The item of this id. */
   public Optional<ItemStanding> item(String id) {
     return items.stream().filter(i -> i.item().equals(id)).findFirst();
   }
 
   /**
-   * One item of the agenda.
+   * The status of one agenda item.
    *
-   * @param chair who chairs it, in words, or that the framework does not say
-   * @param mayChair who of those taking part may; everybody where the framework does not say
-   * @param underChair what stands against deciding it under the person in the chair
-   * @param sitting the copy a decision now would rest on
-   * @param invited who is invited to this item, and sees no other by that
+   * @param chair a description of who chairs it, or a statement that the framework does not say
+   * @param mayChair the participants who may chair; all of them if the framework does not say
+   * @param underChair the reason, if any, why it cannot be decided under the current chair
+   * @param sitting the snapshot that a decision taken now would rely on
+   * @param invited the people invited to this item, which gives them access to no other
    */
   public record ItemStanding(
       String item,

@@ -14,7 +14,7 @@ import org.candour.journal.Happening.MinutesSent;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** Whether minutes may be sent, confirmed or sent back. */
+/** Validates sending minutes, confirming them and sending them back. */
 record MinutesJudge(
     BodyFile bodyFile,
     MeetingStanding meeting,

@@ -12,9 +12,9 @@ import org.candour.journal.Happening.MinutesSent;
 import org.candour.tenancy.PersonId;
 
 /**
- * How far the minutes of a meeting have come, as the journal of its body says.
+ * The status of a meeting's minutes, from its body's journal.
  *
- * @param sent each time they were sent to be confirmed, in order
+ * @param sent each submission for confirmation, in order
  */
 public record MinutesStanding(List<Sent> sent) {
   public MinutesStanding {
@@ -22,11 +22,11 @@ public record MinutesStanding(List<Sent> sent) {
   }
 
   /**
-   * Minutes as they were sent.
+   * One submission of the minutes.
    *
-   * @param place the entry that sent them
-   * @param texts what was written besides the record, by part
-   * @param answer what came of it; empty: they wait, or were sent again
+   * @param place the sequence number of its entry
+   * @param texts the text written in addition to the recorded facts, by section
+   * @param answer the chair's response; empty if it is pending or the minutes were sent again
    */
   public record Sent(
       long place,
@@ -39,20 +39,19 @@ public record MinutesStanding(List<Sent> sent) {
       texts = Map.copyOf(texts);
     }
 
-    /** Whether they were confirmed. */
     public boolean isConfirmed() {
       return answer.filter(Said::confirmed).isPresent();
     }
   }
 
   /**
-   * What the chair said.
+   * The chair's response.
    *
-   * @param reason why they came back
+   * @param reason why the minutes were sent back
    */
   public record Said(boolean confirmed, Instant at, String hash, String reason) {}
 
-  /** Those of one meeting. */
+  /** Reads the status of one meeting's minutes. */
   public static MinutesStanding in(String meeting, List<Entry> journal) {
     List<Sent> sent = new ArrayList<>();
     for (Entry entry : journal) {
@@ -91,17 +90,17 @@ public record MinutesStanding(List<Sent> sent) {
         Optional.of(new Said(it.confirmed(), entry.stamp().recorded(), it.hash(), reason)));
   }
 
-  /** The versions that were confirmed; each stands beside those before it. */
+  /** Returns the confirmed versions. A later one does not replace earlier ones. */
   public List<Sent> confirmed() {
     return sent.stream().filter(Sent::isConfirmed).toList();
   }
 
-  /** As they were sent last. */
+  /** Returns the latest submission. */
   public Optional<Sent> last() {
     return sent.stream().reduce((one, next) -> next);
   }
 
-  /** Those that wait for the chair. */
+  /** Returns the submission that is awaiting the chair's response, if any. */
   public Optional<Sent> waiting() {
     return last().filter(its -> its.answer().isEmpty());
   }

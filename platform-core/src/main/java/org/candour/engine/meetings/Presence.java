@@ -17,12 +17,13 @@ import org.candour.journal.Happening.Departed;
 import org.candour.tenancy.PersonId;
 
 /**
- * Who is in a meeting at an instant, and who has left. Comings and goings may be typed up
- * afterwards, in any order: each person's own are put in the order in which they happened, or where
- * the hour is not known in the order in which they were recorded.
+ * Who is present at a meeting at an instant, and who has left.
  *
- * @param chair who took the chair last, if they are there; when they leave, the chair is empty
- *     until somebody takes it or they come back
+ * <p>Arrivals and departures may be entered afterwards in any order. Each person's are sorted by
+ * time of occurrence, or left in recorded order if a time is unknown.
+ *
+ * @param chair the person who last took the chair, if present; after they leave, the chair is empty
+ *     until they return or another person takes it
  */
 record Presence(List<Arrived> here, List<Arrived> gone, Optional<PersonId> chair) {
 

@@ -4,11 +4,11 @@ import org.candour.body.frequency.Expected;
 import org.candour.rule.Rule;
 
 /**
- * One thing that is asked for outside any review, and how it stands on a day.
+ * A recurring meeting or duty outside any review, with its status on a day.
  *
- * @param id the body that is to meet, or the duty
- * @param owes the code of who owes it
- * @param owesName the same in words
+ * @param id the id of the body that has to meet, or of the duty
+ * @param owes the code of the responsible party
+ * @param owesName that party's display name
  */
 public record Recurring(
     String id, String name, Rule rule, String owes, String owesName, Expected expected) {}

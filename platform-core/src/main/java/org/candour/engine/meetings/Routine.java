@@ -13,7 +13,7 @@ import org.candour.framework.Framework;
 import org.candour.pathway.StandingDuty;
 import org.candour.time.WorkingCalendar;
 
-/** How what comes round outside any review stands on a day. */
+/** Calculates the status of recurring meetings and duties on a day. */
 public record Routine(
     Framework framework, DutyHistory practice, LocalDate day, WorkingCalendar calendar) {
   public List<Recurring> meetings(String body) {
@@ -30,7 +30,7 @@ public record Routine(
         .toList();
   }
 
-  /** What was not done before the record begins is not said to be missed. */
+  /** An occurrence due before the history begins is not reported as missed. */
   private boolean isKnown(Recurring recurring) {
     Expected.State state = recurring.expected().state();
     boolean passed = state == Expected.State.MISSED || state == Expected.State.UNUSUAL;
@@ -39,8 +39,8 @@ public record Routine(
   }
 
   /**
-   * The day from which something is counted that says none: when the framework takes effect. What
-   * counts from the last time cannot be counted from a time before the record begins.
+   * Returns the default start date, which is when the framework takes effect. A rolling frequency
+   * cannot start before the history begins.
    */
   private LocalDate first(Frequency frequency) {
     LocalDate inForce = framework.inForceFrom();

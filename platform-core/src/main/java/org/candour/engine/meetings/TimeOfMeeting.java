@@ -15,13 +15,16 @@ import org.candour.rule.Reason;
 import org.candour.time.Civil;
 import org.candour.time.When;
 
-/** When a meeting is, whether it can be another time or not at all, and when it settles things. */
+/**
+ * Validates the timing of a meeting: scheduling, moving and cancelling it, and when it can conclude
+ * items.
+ */
 record TimeOfMeeting(BodyFile bodyFile, Proposal proposal, Judgement judgement) {
   private static final Field REASON =
       new Field(
           "reason", "Why it is not held", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
-  /** A meeting is held by a body, and before a framework was in force there was none. */
+  /** Requires a framework that defines the body to be in force on the meeting's date. */
   void inForce(When startsAt) {
     LocalDate day = startsAt.day();
     if (bodyFile.frameworks().on(day).flatMap(f -> f.body(bodyFile.body())).isEmpty()) {
@@ -35,13 +38,13 @@ record TimeOfMeeting(BodyFile bodyFile, Proposal proposal, Judgement judgement) 
     }
   }
 
-  /** When this happened, as far as that lies behind us. */
+  /** Returns the event's time, capped at the present. */
   Instant at() {
     Instant happened = proposal.happened().last();
     return happened.isAfter(proposal.now()) ? proposal.now() : happened;
   }
 
-  /** Somebody comes to a meeting on its day, not days ahead. */
+  /** Refuses an arrival before the day of the meeting. */
   void reached(MeetingStanding meeting) {
     if (proposal.happened().day().isBefore(meeting.startsAt().day())) {
       judgement.against(
@@ -55,8 +58,8 @@ record TimeOfMeeting(BodyFile bodyFile, Proposal proposal, Judgement judgement) 
   }
 
   /**
-   * A meeting settles things from when it begins, on its day; one that ran past midnight, on the
-   * next.
+   * A meeting can conclude items from its start until the end of the next day, in case it runs past
+   * midnight.
    */
   void settles(MeetingStanding meeting) {
     LocalDate day = proposal.happened().day();
@@ -113,7 +116,7 @@ record TimeOfMeeting(BodyFile bodyFile, Proposal proposal, Judgement judgement) 
     stillOpen(meeting, "called off");
   }
 
-  /** What was held stays as it was. */
+  /** A meeting that has taken place cannot be moved or cancelled. */
   private void stillOpen(MeetingStanding meeting, String what) {
     if (meeting.items().stream().anyMatch(item -> item.concluded().isPresent())) {
       judgement.against(

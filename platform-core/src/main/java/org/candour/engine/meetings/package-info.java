@@ -1,4 +1,4 @@
-/** What may be written of a body: its meetings, who came, and the duties that come round. */
+/** Reads and validates a body's journal: meetings, attendance and recurring duties. */
 @NullMarked
 package org.candour.engine.meetings;
 

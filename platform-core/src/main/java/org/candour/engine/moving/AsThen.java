@@ -9,15 +9,15 @@ import org.candour.journal.Verdict;
 import org.candour.time.When;
 
 /**
- * A case for whoever reports what happened before it went by another version: that is judged by the
- * version of then.
+ * Provides a case as it was before later migrations, so that a report of an earlier event is
+ * validated against the version used at that time.
  */
 public final class AsThen {
   private static final Verdict NOT_YET = new Verdict(false, List.of(), Map.of());
 
   private AsThen() {}
 
-  /** The same case, going by the versions that it went by when something happened. */
+  /** Returns the case with the migrations after the given time made ineffective. */
   public static CaseFile of(CaseFile caseFile, When happened) {
     return caseFile.journal().stream().anyMatch(entry -> isLater(entry, happened))
         ? caseFile.only(
@@ -32,7 +32,10 @@ public final class AsThen {
         && entry.stamp().happened().start().isAfter(happened.start());
   }
 
-  /** Its place stays, so that entries are found where they stand. */
+  /**
+   * The entry is made ineffective rather than removed, so that sequence numbers still match
+   * positions.
+   */
   private static Entry without(Entry entry) {
     return new Entry(entry.subject(), entry.place(), entry.stamp(), entry.what(), NOT_YET);
   }

@@ -16,8 +16,8 @@ import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
 /**
- * What a version lacks that a review rests on: its type, or what one of its steps came to. Nothing
- * could follow from that by the version.
+ * Finds what a review relies on that the target version lacks: its type, or the outcome of one of
+ * its steps. The review could not continue under that version.
  */
 record Lacking(Framework to, ReviewStanding review) {
 
@@ -55,7 +55,7 @@ record Lacking(Framework to, ReviewStanding review) {
         .toMend("Let the case end by the version that it goes by, or keep that in the policy.");
   }
 
-  /** All that a step may come to; nothing for one that is only done or not. */
+  /** Returns a step's possible outcomes; none for a step that is simply done or not. */
   private static Set<String> comesTo(Step step) {
     Stream<String> ids;
     if (step instanceof Step.Decision its) {

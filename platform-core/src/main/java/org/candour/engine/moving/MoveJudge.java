@@ -9,15 +9,15 @@ import org.candour.journal.Basis;
 import org.candour.journal.Happening.GoesByVersion;
 import org.candour.rule.Reason;
 
-/** Whether a case may go by another version of the framework from now on. */
+/** Validates migrating a case to another framework version. */
 public final class MoveJudge {
   private MoveJudge() {}
 
   /**
-   * Judges it.
+   * Validates the migration.
    *
    * @param today the version in force
-   * @param runs whether whoever asks runs the partnership
+   * @param runs whether the caller is in the business unit
    */
   public static void judge(
       GoesByVersion it,

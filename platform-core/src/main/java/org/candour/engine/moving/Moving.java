@@ -18,15 +18,16 @@ import org.candour.journal.Happening.GoesByVersion;
 import org.candour.rule.Reason;
 
 /**
- * A case that is to go by another version from now on. What was judged stays judged; what is open
- * is reckoned by that version, which knows rules, reviews and steps by the same ids.
+ * A proposed migration of a case to another framework version. Past entries are not validated
+ * again. Open work is recalculated under the new version, with rules, reviews and steps matched by
+ * id.
  *
- * @param now the case as it stands
- * @param to the version it is to go by
+ * @param now the case's current assessment
+ * @param to the target version
  */
 public record Moving(CaseFile caseFile, Assessment now, Framework to) {
 
-  /** What is written of it. */
+  /** Returns the event that records the migration. */
   public GoesByVersion entry() {
     return new GoesByVersion(to.version(), ids(open()));
   }
@@ -37,7 +38,7 @@ public record Moving(CaseFile caseFile, Assessment now, Framework to) {
     return ids;
   }
 
-  /** The reviews in which something is left to be done. One that has ended stays as it ended. */
+  /** Returns the reviews with outstanding steps. Finished reviews stay on their version. */
   private Stream<ReviewStanding> open() {
     return now.reviews().stream().filter(Moving::isOpen);
   }
@@ -46,7 +47,7 @@ public record Moving(CaseFile caseFile, Assessment now, Framework to) {
     return review.steps().stream().anyMatch(step -> !step.isDone());
   }
 
-  /** What stands against it, whoever asks. */
+  /** Returns the reasons that block the migration, regardless of the caller. */
   public List<Reason> against() {
     if (now.mistake().isPresent()) {
       return List.of(now.mistake().get().reason());
@@ -69,7 +70,10 @@ public record Moving(CaseFile caseFile, Assessment now, Framework to) {
     return List.copyOf(against);
   }
 
-  /** Whether there is nothing to move: it goes by that version already, or it is over. */
+  /**
+   * Returns whether there is nothing to migrate, because the case already uses the version or has
+   * ended.
+   */
   public boolean isNone() {
     return now.mistake().isPresent() || isOver() || isThere();
   }
@@ -78,13 +82,13 @@ public record Moving(CaseFile caseFile, Assessment now, Framework to) {
     return open().findAny().isEmpty() && now.itself().filter(Moving::isOpen).isEmpty();
   }
 
-  /** Whether all that is open goes by it already. */
+  /** Returns whether all open work already uses the target version. */
   private boolean isThere() {
     return open().allMatch(review -> review.version() == to.version())
         && (itself() == to.version() || (now.itself().isEmpty() && to.ofCase().isEmpty()));
   }
 
-  /** The version that the duties of the case itself go by, also where it has none. */
+  /** Returns the version used for the case's own duties, even if it has none. */
   private int itself() {
     Optional<Integer> version =
         KnownEntry.upTo(now.knownAt(), caseFile.journal()).stream()
@@ -116,7 +120,7 @@ public record Moving(CaseFile caseFile, Assessment now, Framework to) {
         .toMend("A case never goes back to an earlier version. Choose a later one.");
   }
 
-  /** Whether a step was taken, so that what it came to is carried along. */
+  /** Returns whether a step is complete, so that its outcome is carried over. */
   static boolean isTaken(StepStanding standing) {
     return standing.state() == StepStanding.State.MET && standing.outcome().isPresent();
   }

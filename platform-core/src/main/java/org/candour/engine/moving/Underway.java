@@ -16,8 +16,8 @@ import org.candour.rule.Enforcement;
 import org.candour.rule.Reason;
 
 /**
- * Decisions that have begun and are not finished: whoever began to decide by one version ends by
- * it. One that nobody has begun to take is open to every version.
+ * Finds decisions in progress, which block a migration: a decision must finish under the version it
+ * started under. One that has not started can move to any version.
  */
 record Underway(CaseFile caseFile, Assessment now) {
 
@@ -48,12 +48,12 @@ record Underway(CaseFile caseFile, Assessment now) {
     return meets(standing);
   }
 
-  /** An answer that one is only reminded of holds nothing up. */
+  /** An endorsement whose rule only triggers a reminder does not block migration. */
   private static boolean binds(Step step) {
     return step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) <= 0;
   }
 
-  /** A meeting that has begun decides by the version by which it began. */
+  /** A meeting that has started decides under the version it started under. */
   private Optional<Reason> meets(StepStanding standing) {
     return standing
         .planned()
@@ -70,7 +70,7 @@ record Underway(CaseFile caseFile, Assessment now) {
                     .toMend("Record what was decided, or set another day."));
   }
 
-  /** What a member recorded of a meeting, until its chair or the business unit says it is right. */
+  /** Finds decisions recorded by a member that the chair or business unit has yet to confirm. */
   private Stream<Reason> toConfirm(ReviewStanding review) {
     List<KnownEntry> known = KnownEntry.upTo(now.knownAt(), caseFile.journal());
     DoneSince since = new DoneSince(known);

@@ -1,4 +1,4 @@
-/** How a case comes to go by another version of the framework, and what speaks against it. */
+/** Migration of a case to another framework version, and the conditions that block it. */
 @NullMarked
 package org.candour.engine.moving;
 

@@ -17,7 +17,7 @@ import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 import org.candour.rule.Sentence;
 
-/** Whether somebody may be appointed to a post, to a seat, or as its deputy. */
+/** Validates an appointment to a post, to a seat or as a seat's deputy. */
 public record AppointmentJudge(Nomination it, Judgement judgement) {
   public void judge() {
     dates();
@@ -97,7 +97,7 @@ public record AppointmentJudge(Nomination it, Judgement judgement) {
     carries(its);
   }
 
-  /** Whoever holds a post sits in its seats, so what those ask is asked too. */
+  /** A post holder also takes the post's seats, so their eligibility rules apply too. */
   private void carries(Post post) {
     framework().bodies().values().stream()
         .map(c -> c.body())
@@ -108,7 +108,7 @@ public record AppointmentJudge(Nomination it, Judgement judgement) {
                     .forEach(seat -> eligible(body, seat)));
   }
 
-  /** What else is judged of an appointment to a seat. */
+  /** The checks specific to a member or a deputy. */
   private interface Rest {
     void judge(Body body, Seat seat);
   }
@@ -176,7 +176,7 @@ public record AppointmentJudge(Nomination it, Judgement judgement) {
     }
   }
 
-  /** Whether on some day of the appointment all places are taken by others. */
+  /** Returns whether others fill all the seat's places on any day of the appointment. */
   private boolean full(Body body, Seat seat) {
     List<Appointment> others =
         overlapping()

@@ -5,10 +5,10 @@ import org.candour.journal.Mark;
 import org.candour.rule.Reason;
 
 /**
- * Whether a person may be appointed. It names nobody.
+ * The result of validating an appointment. It contains no names.
  *
- * @param refused every reason why not; empty: they may
- * @param marks what an appointment would carry: a rule that only warns, a reason that was given
+ * @param refused every reason for refusal; empty if the appointment is allowed
+ * @param marks the flags it would carry, such as a warning or a stated reason
  */
 public record AppointmentRuling(List<Reason> refused, List<Mark> marks) {
   public AppointmentRuling {
@@ -16,7 +16,7 @@ public record AppointmentRuling(List<Reason> refused, List<Mark> marks) {
     marks = List.copyOf(marks);
   }
 
-  /** Whether the appointment may be made. */
+  /** Returns whether the appointment is allowed. */
   public boolean admitted() {
     return refused.isEmpty();
   }

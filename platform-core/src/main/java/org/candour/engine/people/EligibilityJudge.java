@@ -15,9 +15,9 @@ import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 import org.candour.rule.Sentence;
 
-/** Whether what is declared of a person, and what else they hold, allows an appointment. */
+/** Validates a person's eligibility for an appointment, from their declarations and other roles. */
 record EligibilityJudge(Nomination it, Judgement judgement) {
-  /** What was declared must be what the framework asks, and an answer to it. */
+  /** Checks that each declaration is a valid answer to a question that the framework asks. */
   void declared() {
     it.declared()
         .values()
@@ -32,9 +32,9 @@ record EligibilityJudge(Nomination it, Judgement judgement) {
   }
 
   /**
-   * Judges what one thing asks.
+   * Validates one set of eligibility requirements.
    *
-   * @param what what the person is to hold: "the post of reviewer"
+   * @param what the role, such as "the post of reviewer"
    */
   void judge(Eligibility asked, Optional<Rule> rule, String what) {
     asked.asks().forEach(id -> asked(id, rule));
@@ -105,7 +105,7 @@ record EligibilityJudge(Nomination it, Judgement judgement) {
     }
   }
 
-  /** The agencies the person acts for on the first day, with the one they would act for. */
+  /** Returns the agencies that the person acts for on the first day, plus the proposed one. */
   private Stream<String> agencies() {
     Appointment proposed = it.proposed();
     return Stream.concat(

@@ -7,13 +7,13 @@ import org.candour.criteria.Value;
 import org.candour.journal.Happening.AppointmentEnded;
 
 /**
- * An appointment as the journal says it stands.
+ * An appointment's current status, from the journal.
  *
- * @param id by which entries name it
- * @param place of the entry that made it
- * @param declared what was declared of the person then
- * @param ended the entry that ended it early, if one did
- * @param withdrawn whether it was entered by mistake and taken back: nobody held it
+ * @param id the id by which entries refer to it
+ * @param place the sequence number of the entry that made it
+ * @param declared the declarations made about the person at the time
+ * @param ended how it was ended early, if it was
+ * @param withdrawn whether it was entered by mistake and withdrawn, in which case it never applied
  */
 public record Held(
     String id,
@@ -26,16 +26,16 @@ public record Held(
     declared = Map.copyOf(declared);
   }
 
-  /** The same, held so. */
+  /** Returns a copy with different appointment details. */
   Held as(Appointment now) {
     return new Held(id, place, now, declared, ended, withdrawn);
   }
 
-  /** Whether it waits for somebody who was invited: until they come in nobody holds it. */
+  /** Returns whether it is reserved for an invitee. It has no holder until they accept. */
   public boolean waits() {
     return InvitedPerson.is(appointment.person());
   }
 
-  /** How it ended early, and the place of the entry that says so. */
+  /** Why an appointment ended early, and the sequence number of that entry. */
   public record Ended(long place, AppointmentEnded.Because because) {}
 }

@@ -9,14 +9,14 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Somebody who was invited. Until they come in they are known by an id of their own, hold nothing
- * and are named nowhere; what they are to hold waits for them.
+ * An invited person. Until they accept, they have a provisional id, hold no role and are not named
+ * anywhere; their appointments are reserved for them.
  *
- * @param person that id
- * @param place of the entry that invited them last: only its link works
- * @param since when that was
- * @param account who they are since they came in
- * @param ended when they came in, or were invited no longer
+ * @param person the provisional id
+ * @param place the sequence number of the latest invitation entry; only its link is valid
+ * @param since when that invitation was made
+ * @param account their account id, once they have accepted
+ * @param ended when they accepted, or when the invitation was withdrawn
  */
 public record InvitedPerson(
     PersonId person,
@@ -24,28 +24,28 @@ public record InvitedPerson(
     Instant since,
     Optional<PersonId> account,
     Optional<Instant> ended) {
-  /** How long a link works. */
+  /** How long an invitation link is valid. */
   public static final Duration LINK = Duration.ofDays(7);
 
-  /** Nobody signs in by an id with a space in it. */
+  /** Contains a space, which no account id can. */
   private static final String MARK = "invited ";
 
-  /** The person who is invited under this id. */
+  /** Returns the provisional person id for this invitation id. */
   public static PersonId called(String id) {
     return new PersonId(MARK + id);
   }
 
-  /** Whether this is the id of somebody who was invited, and of no account. */
+  /** Returns whether this is an invitee's provisional id rather than an account. */
   public static boolean is(PersonId person) {
     return person.value().startsWith(MARK);
   }
 
-  /** Whether they may still come in. */
+  /** Returns whether the invitation is still pending. */
   public boolean waits() {
     return ended.isEmpty();
   }
 
-  /** When their link ends: with the last moment of a day. */
+  /** Returns when the link expires, which is the last instant of a day. */
   public Instant until() {
     return Civil.endOf(Civil.dayOf(since.plus(LINK))).minusNanos(1000);
   }
@@ -59,8 +59,8 @@ public record InvitedPerson(
   }
 
   /**
-   * What they hold of it by now: nothing by an invitation that was withdrawn, and from the day on
-   * which they came in, if it lasted until then.
+   * Resolves a reserved appointment. It lapses if the invitation was withdrawn. Otherwise it starts
+   * no earlier than the day of acceptance, provided that it had not already ended.
    */
   Optional<Held> holds(Held offered) {
     if (waits()) {

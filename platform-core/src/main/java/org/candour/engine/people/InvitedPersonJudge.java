@@ -19,13 +19,13 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Judges who is invited, who comes in by it, and what is said of how people are reached. */
+/** Validates invitations, their acceptance and contact details. */
 record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
   private static final String PERSON = "person";
   private static final String ADDRESS = "address";
   private static final String REQUEST = "request";
 
-  /** Whether it was for this to judge. */
+  /** Validates the event if it is one of these, and returns whether it was. */
   boolean judges(Happening what) {
     if (what instanceof PersonInvited it) {
       judgement.against(context.mayName());
@@ -50,7 +50,7 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
     return true;
   }
 
-  /** Whether this is somebody who may come in by an invitation, or is being invited just now. */
+  /** Returns whether the person has a pending invitation, or is being invited in this proposal. */
   boolean isInvited(PersonId person) {
     return roster()
         .invitation(person)
@@ -61,7 +61,7 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
                     && context.proposal().what().contains(new PersonInvited(person)));
   }
 
-  /** Why nobody can sign in as this person; empty where somebody can. */
+  /** Returns the refusal if the id is not a valid account id. */
   static Optional<Reason> account(PersonId person) {
     return person.value().matches("[!-~]{1,80}")
         ? Optional.empty()
@@ -85,7 +85,7 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
     }
   }
 
-  /** One address leads to one person: a second invitation would make them two. */
+  /** An email address identifies one person; a second invitation would create a duplicate. */
   private void address(PersonId person) {
     Optional<String> address = roster().address(person);
     if (address.isEmpty()) {
@@ -226,7 +226,7 @@ record InvitedPersonJudge(PeopleContext context, Judgement judgement) {
         .anyMatch(entry -> gives(entry, invitee));
   }
 
-  /** Today or later. */
+  /** Returns whether the person has a role today or later. */
   private boolean holds(PersonId person) {
     return roster().appointments().at(context.now()).all().stream()
         .filter(held -> held.person().equals(person))

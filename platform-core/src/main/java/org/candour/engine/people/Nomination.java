@@ -7,12 +7,12 @@ import org.candour.criteria.Facts;
 import org.candour.framework.Framework;
 
 /**
- * A proposed appointment, and everything it is judged on.
+ * A proposed appointment, with all the input needed to validate it.
  *
  * @param framework the version in force on its first day
- * @param appointments who holds what, without the proposed one
- * @param declared what was declared of the person, by the ids the framework asks
- * @param why the reason given for going against a rule that asks for one
+ * @param appointments the existing appointments, without the proposed one
+ * @param declared the declarations about the person, keyed by the framework's question ids
+ * @param why the reason given for overriding a rule that requires one
  */
 public record Nomination(
     Framework framework,

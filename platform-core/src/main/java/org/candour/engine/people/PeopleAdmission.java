@@ -18,9 +18,10 @@ import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
 /**
- * Judges a proposal to a partnership's own journal: who is known there and who holds what. An
- * appointment that a rule excludes is refused even when it is reported: nobody holds what they may
- * not hold, and how somebody really sat at a meeting is recorded with the meeting.
+ * Validates a proposal for a partnership's own journal: its people and appointments.
+ *
+ * <p>An appointment that breaks a rule is refused even as a report, because an ineligible person
+ * must not hold the role. Who actually sat at a meeting is recorded with the meeting.
  */
 public record PeopleAdmission(PeopleFile peopleFile, Proposal proposal) {
 
@@ -52,7 +53,7 @@ public record PeopleAdmission(PeopleFile peopleFile, Proposal proposal) {
         : new Ruling.Refused(refused.stream().distinct().toList());
   }
 
-  /** An appointment goes by the version in force on its first day, everything else by today's. */
+  /** An appointment uses the version in force on its first day; all other events use today's. */
   private LocalDate dayOf(Happening what) {
     return what instanceof Appointed it ? it.from() : Civil.dayOf(proposal.now());
   }

@@ -17,13 +17,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * What an entry about people is judged against: who holds what before it, by which version, and who
- * asks.
+ * The context in which an event about people is validated: the appointments before it, the
+ * framework and the caller.
  *
- * @param before the journal as it was before the whole proposal
- * @param grown the journal with the entries of this proposal that come before this one
- * @param framework the version the entry goes by
- * @param current the version in force today, by which it is judged who may do this
+ * @param before the journal before the whole proposal
+ * @param grown the journal including the proposal's earlier entries
+ * @param framework the version that the entry uses
+ * @param current the version in force today, which determines the caller's permissions
  */
 record PeopleContext(
     PeopleFile before,
@@ -44,7 +44,7 @@ record PeopleContext(
     return Roster.of(grown.journal(), Instant.MAX);
   }
 
-  /** Who holds what without what one entry says. */
+  /** Returns the roster as it would be without one entry. */
   Roster without(long place) {
     return Roster.of(
         grown.journal().stream().filter(e -> e.place() != place).toList(), Instant.MAX);
@@ -54,7 +54,7 @@ record PeopleContext(
     return proposal.by().person().equals(person);
   }
 
-  /** Who runs and who scrutinises the partnership now. */
+  /** Returns the current authority, including the business unit and the scrutineer. */
   Authority authority() {
     return authority(roster());
   }
@@ -71,7 +71,7 @@ record PeopleContext(
     return authority().runs(proposal.by().person());
   }
 
-  /** Whether they hold a post today that scrutinises the partnership. */
+  /** Returns whether the caller is a scrutineer today. */
   boolean scrutinises() {
     return authority().scrutinises(proposal.by().person());
   }
@@ -80,7 +80,7 @@ record PeopleContext(
     return !authority(Roster.of(before.journal(), Instant.MAX)).runners().isEmpty();
   }
 
-  /** Why this person may not appoint to this or end what was appointed; empty when they may. */
+  /** Returns the refusal if the caller may not make or end appointments to this role. */
   Optional<Reason> mayAppoint(Holding holding) {
     if (before.founding()) {
       return mayFound();
@@ -104,7 +104,7 @@ record PeopleContext(
                 : "Ask them to make it, or ask the business unit to record that they have.");
   }
 
-  /** The service's configuration names the first people of a partnership, and only them. */
+  /** The service's configuration may appoint only a partnership's first people. */
   private Optional<Reason> mayFound() {
     return isRun()
         ? Optional.of(
@@ -113,7 +113,7 @@ record PeopleContext(
         : Optional.empty();
   }
 
-  /** Judges which days are worked. */
+  /** Returns the validator for closure days. */
   ClosureJudge days() {
     return new ClosureJudge(
         proposal.by().person(),
@@ -124,7 +124,7 @@ record PeopleContext(
         grown.calendar());
   }
 
-  /** Why this person may not record who is known here. */
+  /** Returns the refusal if the caller may not add or edit people. */
   Optional<Reason> mayName() {
     boolean appoints =
         current.posts().keySet().stream().anyMatch(post -> posts().contains(post) && gives(post));
@@ -137,7 +137,7 @@ record PeopleContext(
                     .toMend("Ask the business unit to record it."));
   }
 
-  /** Whether whoever holds this post appoints to anything. */
+  /** Returns whether the holder of this post may make any appointment. */
   private boolean gives(String post) {
     return current.appointing().contains(post);
   }

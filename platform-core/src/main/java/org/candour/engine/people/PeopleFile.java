@@ -8,11 +8,11 @@ import org.candour.journal.Subject;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Everything the engine is given about the people of one partnership, as values.
+ * The engine's input for the people of one partnership, as immutable values.
  *
- * @param journal the partnership's own, in order
- * @param founding whether this service's configuration asks: it names the first people of a
- *     partnership that nobody runs, and nobody else
+ * @param journal the partnership's own journal, in order
+ * @param founding whether the request comes from the service's configuration, which may only
+ *     appoint the first people of a partnership that has no business unit
  */
 public record PeopleFile(
     Subject subject,
@@ -24,7 +24,7 @@ public record PeopleFile(
     journal = List.copyOf(journal);
   }
 
-  /** The same with one more entry. */
+  /** Returns a copy with an entry appended. */
   PeopleFile plus(Entry entry) {
     List<Entry> longer = new ArrayList<>(journal);
     longer.add(entry);

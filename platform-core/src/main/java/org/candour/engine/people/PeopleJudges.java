@@ -35,7 +35,7 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
-/** Hears what is written in a partnership's own journal. */
+/** Validates the events of a partnership's own journal. */
 record PeopleJudges(PeopleContext context, Judgement judgement) {
   private static final Field NAME =
       new Field(PersonNamed.NAME, "Name", Optional.empty(), FieldKind.TEXT, List.of(), true);
@@ -123,7 +123,7 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
     late(it.from(), "It began on ");
   }
 
-  /** What the framework says of it, with everybody else's appointments as they stand. */
+  /** Validates the appointment against the framework and the other current appointments. */
   private void allowed(Appointments others, Appointment proposed, Map<String, Value> declared) {
     Map<String, Value> answers = new HashMap<>(declared);
     answers.remove(ReferralJudge.WHY);
@@ -141,7 +141,7 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
         : Optional.empty();
   }
 
-  /** Lateness is marked, never refused; it gives nobody authority for what was done before. */
+  /** Late recording is flagged, never refused. It gives no authority for earlier acts. */
   private void late(LocalDate day, String began) {
     if (day.isBefore(context.today())) {
       judgement.late(
@@ -174,7 +174,7 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
             });
   }
 
-  /** The business unit may always take away what somebody holds. */
+  /** The business unit may always end an appointment. */
   private Optional<Reason> mayEnd(Holding holding) {
     return context.runs() ? Optional.empty() : context.mayAppoint(holding);
   }
@@ -211,7 +211,7 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
     return !held.at(context.now()) && held.from().compareTo(context.today()) <= 0;
   }
 
-  /** Without anybody of the business unit nobody could appoint its successor. */
+  /** The business unit must never be left empty, or no one could appoint a successor. */
   private void somebodyRuns(Held held, LocalDate day) {
     Authority authority = context.authority();
     if (!authority.runs(held.appointment().holding())) {
@@ -261,7 +261,7 @@ record PeopleJudges(PeopleContext context, Judgement judgement) {
     standing(made.appointment()).ifPresent(held -> somebodyRuns(held, context.today()));
   }
 
-  /** Without its end an appointment runs on as before, which is judged as if it were made anew. */
+  /** Withdrawing its end restores an appointment, which is validated as if it were new. */
   private void restored(long place, AppointmentEnded end) {
     standing(end.appointment())
         .ifPresent(

@@ -21,14 +21,13 @@ import org.candour.pathway.Retention;
 import org.candour.tenancy.PersonId;
 
 /**
- * The journal of a partnership, person by person, as far as it matters to keeping what is known of
- * them.
+ * A partnership's journal grouped by person, for the retention of personal data.
  *
- * @param entries those of each person, in order; with those that correct or erase something of them
+ * @param entries each person's entries in order, including corrections and erasures of them
  */
 public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
 
-  /** Whoever came in by an invitation is one person under both ids. */
+  /** Groups the journal. A person who accepted an invitation is one person under both ids. */
   public static PersonRecords in(List<Entry> journal) {
     Roster roster = Roster.of(journal, Instant.MAX);
     Map<PersonId, List<Entry>> all = new LinkedHashMap<>();
@@ -69,22 +68,25 @@ public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
     return what instanceof OfRecord it ? it.person() : Optional.empty();
   }
 
-  /** Whether anything personal is left of them, but for why the rest was erased. */
+  /**
+   * Returns whether any personal data about the person remains, apart from the reason for an
+   * erasure.
+   */
   public boolean knows(PersonId person) {
     return entries.getOrDefault(person, List.of()).stream()
         .filter(entry -> !(entry.what() instanceof Happening.ValuesErased))
         .anyMatch(entry -> !RetentionStanding.personal(entry).isEmpty());
   }
 
-  /** How it stands with keeping them; empty where nobody is known by this id. */
+  /** Returns the person's retention status, or empty if the id is unknown. */
   public Optional<RetentionStanding> standing(PersonId person, Retention retention) {
     return Optional.ofNullable(entries.get(person))
         .map(its -> RetentionStanding.of(person, lastDay(person, its), its, retention));
   }
 
   /**
-   * The last on which they held anything. Of somebody who never did, the day on which they were
-   * last named.
+   * Returns the last day on which the person held a role or, if they never did, the day their name
+   * was last recorded.
    */
   private Optional<LocalDate> lastDay(PersonId person, List<Entry> its) {
     List<Optional<LocalDate>> ends =

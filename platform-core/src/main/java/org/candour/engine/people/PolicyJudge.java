@@ -21,13 +21,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Judges how a policy is changed: sent by the business unit, approved by somebody who never wrote
- * in it, withdrawn before its day. That takes two people everywhere; who the second is, the version
- * in force may say.
+ * Validates policy changes: submission by the business unit, approval by a person who did not edit
+ * the draft, and withdrawal before the effective date. Two people are always required; the version
+ * in force may say who approves.
  */
 record PolicyJudge(PeopleContext context, Judgement judgement) {
 
-  /** Whether this is about the policy, and so was judged here. */
+  /** Validates the event if it is about the policy, and returns whether it was. */
   boolean judges(Happening what) {
     if (what instanceof PolicySent it) {
       sent(it);
@@ -68,7 +68,7 @@ record PolicyJudge(PeopleContext context, Judgement judgement) {
     room(it);
   }
 
-  /** Numbers go up, and no two versions begin on one day. */
+  /** Version numbers must increase, and no two versions may start on the same day. */
   private void room(PolicySent it) {
     TakenDay.of(context.grown().frameworks(), it.from()).forEach(this::against);
     if (context.grown().frameworks().newest() >= it.version()) {
@@ -78,7 +78,10 @@ record PolicyJudge(PeopleContext context, Judgement judgement) {
     }
   }
 
-  /** What was done this morning was judged by the version before. */
+  /**
+   * A version starts tomorrow at the earliest, because today's entries have been validated against
+   * the previous one.
+   */
   private void ahead(LocalDate from) {
     if (!from.isAfter(context.today())) {
       against(
@@ -110,7 +113,7 @@ record PolicyJudge(PeopleContext context, Judgement judgement) {
     mayApprove().ifPresent(this::against);
   }
 
-  /** Whoever wrote in it, or sent it, does not approve it. */
+  /** The approver must not be an author of the version or the person who submitted it. */
   private void second(ProposedVersion its) {
     PersonId person = context.proposal().by().person();
     if (its.sent().writers().contains(person) || its.entry().stamp().by().person().equals(person)) {
@@ -124,7 +127,9 @@ record PolicyJudge(PeopleContext context, Judgement judgement) {
     }
   }
 
-  /** The posts that the version in force names; else anybody else who runs the partnership. */
+  /**
+   * Approval needs a post named by the version in force or, if it names none, a business unit post.
+   */
   private Optional<Reason> mayApprove() {
     Set<String> posts = context.current().approving();
     if (posts.isEmpty()) {
@@ -212,7 +217,9 @@ record PolicyJudge(PeopleContext context, Judgement judgement) {
         .findFirst();
   }
 
-  /** The version that waits, if it is this very text. */
+  /**
+   * Returns the version awaiting approval, and refuses the event unless its number and text match.
+   */
   private Optional<ProposedVersion> same(int version, String text) {
     Optional<ProposedVersion> found = waiting().filter(one -> one.is(version));
     if (found.isEmpty()) {

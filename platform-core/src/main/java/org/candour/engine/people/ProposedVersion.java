@@ -12,16 +12,16 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /**
- * A version of the policy that was sent for approval, and what came of it.
+ * A policy version submitted for approval, with the outcome.
  *
- * @param entry by which it was sent
- * @param answer by which it was approved or returned; empty while it waits
- * @param withdrawal by which it was withdrawn after it had been approved
+ * @param entry the entry that submitted it
+ * @param answer the entry that approved or returned it; empty while it is pending
+ * @param withdrawal the entry that withdrew it after approval
  */
 public record ProposedVersion(
     PolicySent sent, Entry entry, Optional<Entry> answer, Optional<Entry> withdrawal) {
 
-  /** All that a partnership's journal holds, in order. At most one of them waits. */
+  /** Reads all submissions from a partnership's journal, in order. At most one is pending. */
   public static List<ProposedVersion> in(List<Entry> journal) {
     List<ProposedVersion> all = new ArrayList<>();
     for (Entry entry : journal) {
@@ -36,22 +36,24 @@ public record ProposedVersion(
     return List.copyOf(all);
   }
 
-  /** Whether nobody has answered yet. */
+  /** Returns whether it is awaiting approval. */
   public boolean waits() {
     return answer.isEmpty();
   }
 
-  /** Whether it was approved, and so was published. */
+  /** Returns whether it was approved, and therefore published. */
   public boolean approved() {
     return answer.map(Entry::what).filter(PolicyApproved.class::isInstance).isPresent();
   }
 
-  /** Whether it is the version of this number. */
+  /** Returns whether it has this version number. */
   public boolean is(int version) {
     return sent.version() == version;
   }
 
-  /** What an account that did not write in it has in common with one that did. */
+  /**
+   * Returns a warning if the approver's account shares a name or email address with an author's.
+   */
   public Optional<String> noted(PersonId person, Roster people) {
     List<String> common =
         sent.writers().stream()

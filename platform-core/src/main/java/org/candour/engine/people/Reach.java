@@ -10,10 +10,10 @@ import org.candour.journal.Happening.HowToReach;
 import org.candour.tenancy.PersonId;
 
 /**
- * How somebody is reached.
+ * A person's contact details.
  *
- * @param telephone as it was typed
- * @param cover who covers for them; empty where a part of that is not known, or was erased
+ * @param telephone the number as entered
+ * @param cover who covers for them; empty if any part of that is unknown or erased
  */
 public record Reach(Optional<String> telephone, Optional<Covering> cover) {
   private static final Pattern NUMBER =
@@ -45,7 +45,7 @@ public record Reach(Optional<String> telephone, Optional<Covering> cover) {
     return Optional.ofNullable(answers.get(id)).flatMap(Value::moment).map(when -> when.day());
   }
 
-  /** Whether this can be dialled. */
+  /** Returns whether the text is a plausible telephone number. */
   static boolean isNumber(String text) {
     return NUMBER.matcher(text).matches()
         && text.chars().filter(Character::isDigit).count() >= DIGITS;

@@ -55,8 +55,8 @@ public record Roster(
   }
 
   /**
-   * What is the same of two accounts, by which they may be one person's. Whose they are cannot be
-   * known.
+   * Returns the details that two accounts share, which suggest that one person has both. The
+   * service cannot know who owns an account.
    */
   public List<String> common(PersonId one, PersonId other) {
     List<String> common = new ArrayList<>();
@@ -82,7 +82,7 @@ public record Roster(
         .filter(text -> !text.isEmpty());
   }
 
-  /** As the journal says it up to an instant. */
+  /** Reads the roster from the journal up to an instant. */
   public static Roster of(List<Entry> journal, Instant asKnownAt) {
     Map<PersonId, Value> names = new HashMap<>();
     Map<PersonId, Value> addresses = new HashMap<>();
@@ -118,7 +118,8 @@ public record Roster(
         invite(known, it.person(), Optional.empty(), invited);
       }
     }
-    // who came in is called the same by either id, also once they have another name or none
+    // An invitee who has accepted has the same name under both ids, even after it is changed or
+    // erased.
     invited
         .values()
         .forEach(
@@ -149,7 +150,7 @@ public record Roster(
                 : before.ending(account, at));
   }
 
-  /** What was said of somebody who was invited is said of whoever they came in as. */
+  /** Moves an invitee's details to the account with which they accepted. */
   private static <T> void goesOver(Map<PersonId, T> all, InvitationAccepted it) {
     Optional.ofNullable(all.remove(it.invited())).ifPresent(its -> all.put(it.person(), its));
   }
@@ -184,24 +185,23 @@ public record Roster(
         before.withdrawn());
   }
 
-  /** The appointment of this id. */
   public Optional<Held> appointment(String id) {
     return held.stream().filter(h -> h.id().equals(id)).findFirst();
   }
 
-  /** Whether this person has a name here. */
+  /** Returns whether the person has a recorded name. */
   public boolean knows(PersonId person) {
     return names.containsKey(person);
   }
 
-  /** Everybody there is, each by one id. */
+  /** Returns all people, each under one id. */
   public Set<PersonId> people() {
     return names.keySet().stream()
         .filter(person -> invitation(person).map(InvitedPerson::waits).orElse(true))
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** How the invitation of somebody stands who is known by such an id. */
+  /** Returns the invitation for a provisional id. */
   public Optional<InvitedPerson> invitation(PersonId person) {
     return Optional.ofNullable(invited.get(person));
   }
@@ -223,17 +223,20 @@ public record Roster(
     return accountRequests.stream().filter(AccountRequest::isPending).toList();
   }
 
-  /** Who this is by now: whoever came in by an invitation has another id since. */
+  /**
+   * Resolves a provisional id to the account that accepted the invitation. Other ids are returned
+   * unchanged.
+   */
   public PersonId who(PersonId person) {
     return invitation(person).flatMap(InvitedPerson::account).orElse(person);
   }
 
-  /** How somebody is reached; by nothing where nothing was said. */
+  /** Returns a person's contact details, which are empty if none were recorded. */
   public Reach reach(PersonId person) {
     return reaches.getOrDefault(person, new Reach(Optional.empty(), Optional.empty()));
   }
 
-  /** By what somebody is reached by mail; empty where that is not known, or was erased. */
+  /** Returns a person's email address, or empty if it is unknown or erased. */
   public Optional<String> address(PersonId person) {
     return Optional.ofNullable(addresses.get(person))
         .map(Value::open)
@@ -241,19 +244,19 @@ public record Roster(
         .map(address -> ((Value.Text) address).text());
   }
 
-  /** Who holds what, for all dates; what was withdrawn, or waits for somebody, nobody held. */
+  /** Returns the appointments for all dates, without withdrawn or reserved ones. */
   public Appointments appointments() {
     return appointmentsBut(Optional.empty());
   }
 
-  /** The same without one appointment, which is to be judged anew. */
+  /** Like {@link #appointments}, without one appointment that is being validated again. */
   Appointments appointmentsBut(Optional<String> id) {
     return new Appointments(standing(id).filter(h -> !h.waits()).map(Held::appointment).toList());
   }
 
   /**
-   * The same with what waits for those who were invited: it is theirs, so nobody else is appointed
-   * to it meanwhile.
+   * Like {@link #appointmentsBut}, but includes appointments reserved for invitees, so that their
+   * places are not given to others.
    */
   Appointments givenBut(Optional<String> id) {
     return new Appointments(standing(id).map(Held::appointment).toList());
@@ -263,7 +266,7 @@ public record Roster(
     return held.stream().filter(h -> !h.withdrawn() && !but.equals(Optional.of(h.id())));
   }
 
-  /** Whether anything was ever appointed to this person here, be it by mistake. */
+  /** Returns whether the person has ever been appointed to anything, even by mistake. */
   public boolean hasHeld(PersonId person) {
     return held.stream().anyMatch(h -> h.appointment().person().equals(person));
   }

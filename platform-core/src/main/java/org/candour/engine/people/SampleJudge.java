@@ -12,8 +12,8 @@ import org.candour.journal.Happening.SampleDrawn;
 import org.candour.rule.Reason;
 
 /**
- * Judges a sample that a scrutineer draws. That it is theirs alone, and how it is drawn, is the
- * service's rule, not a partnership's: a sample that somebody else chose would audit nothing.
+ * Validates an audit sample. That only the scrutineer draws it, and how, is the product's rule
+ * rather than a partnership's: a sample chosen by anyone else would audit nothing.
  */
 final class SampleJudge {
   private SampleJudge() {}
@@ -72,7 +72,10 @@ final class SampleJudge {
                 .toMend("Draw the sample again."));
   }
 
-  /** As many as there are, at most as many as were asked for, each once, in the seed's order. */
+  /**
+   * Checks that the sample has the requested size (or the whole population, if smaller), has no
+   * duplicates and is in the seed's order.
+   */
   private static boolean follows(SampleDrawn it) {
     List<String> drawn = it.drawn();
     return drawn.size() == Math.min(it.size(), it.population())

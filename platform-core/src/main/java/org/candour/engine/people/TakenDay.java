@@ -7,11 +7,11 @@ import org.candour.framework.History;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** No two versions begin on one day. */
+/** Checks that no two policy versions take effect on the same day. */
 public final class TakenDay {
   private TakenDay() {}
 
-  /** Why no other version can begin on this day; nothing where it is free. */
+  /** Returns the reasons why no other version can start on this day; none if the day is free. */
   public static List<Reason> of(History history, LocalDate day) {
     return history.versions().stream()
         .filter(other -> other.inForceFrom().equals(day))

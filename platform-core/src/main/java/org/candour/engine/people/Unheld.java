@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.candour.rule.Rule;
 
 /**
- * A post that every agency is to have filled, and this agency has not.
+ * A post that every agency must fill, and that this agency has not.
  *
- * @param rule the rule of the post
- * @param says who is missing, as a sentence
+ * @param rule the post's rule
+ * @param says a sentence describing the vacancy
  */
 public record Unheld(String post, String agency, Optional<Rule> rule, String says) {}

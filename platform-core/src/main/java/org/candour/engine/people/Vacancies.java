@@ -12,7 +12,7 @@ import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.Deputises;
 import org.candour.rule.Sentence;
 
-/** The vacant seats of a body on a day. A seat that exists only for some cases is one of them. */
+/** Finds a body's vacant seats on a day, including seats that apply only to some cases. */
 public record Vacancies(Register register, Body body, Appointments appointments, LocalDate day) {
   public List<Vacancy> all() {
     return body.seats().stream()

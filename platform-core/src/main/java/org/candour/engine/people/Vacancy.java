@@ -4,20 +4,20 @@ import java.util.Optional;
 import org.candour.rule.Rule;
 
 /**
- * A place that nobody holds.
+ * A vacancy on a body.
  *
- * @param rule the rule of the seat, else of its body
- * @param says what is vacant, as a sentence
+ * @param rule the rule of the seat, or else of its body
+ * @param says a sentence describing the vacancy
  */
 public record Vacancy(
     String body, String seat, Kind kind, int places, Optional<Rule> rule, String says) {
-  /** What is missing. */
+  /** The kind of vacancy. */
   public enum Kind {
-    /** Nobody holds the post that the seat goes with. */
+    /** The post linked to the seat is vacant. */
     POST,
-    /** Fewer members are named than the seat has places. */
+    /** The seat has fewer members than places. */
     PLACE,
-    /** No deputy is named where one must be. */
+    /** A required deputy has not been named. */
     DEPUTY
   }
 }

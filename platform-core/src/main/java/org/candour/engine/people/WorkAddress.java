@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an email address looks like that mail servers take. Accents are taken behind the @ alone:
- * before it many servers refuse them.
+ * Validates email addresses against what mail servers accept. Non-ASCII characters are allowed only
+ * in the domain, because many servers reject them in the local part.
  */
 public final class WorkAddress {
-  /** What is said of anything else. */
+  /** The validation message. */
   public static final String WRONG =
       "Enter an email address in the correct format, like name@example.org.";
 
@@ -22,19 +22,21 @@ public final class WorkAddress {
   private static final int NAME_AT_MOST = 64;
   private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
 
-  /** {@code Ann Carter <ann@example.org>}, as mail programs write it, or a link to write to her. */
+  /**
+   * Matches the display-name form {@code Ann Carter <ann@example.org>}, or a {@code mailto:} link.
+   */
   private static final Pattern WITH_NAME = Pattern.compile("(?:[^<>]*<|mailto:)([^<>]*?)>?[;,.]?");
 
   private WorkAddress() {}
 
-  /** The address in what somebody copied: without spaces around it, or the name it stands with. */
+  /** Extracts the address from pasted text, removing surrounding spaces and any display name. */
   public static String meant(String typed) {
     String text = typed.strip();
     Matcher named = WITH_NAME.matcher(text);
     return named.matches() ? named.group(1).strip() : text;
   }
 
-  /** Whether it is one. */
+  /** Returns whether the text is a valid address. */
   public static boolean is(String text) {
     int at = text.lastIndexOf('@');
     return at > 0

@@ -1,4 +1,7 @@
-/** Who may hold which post or seat, and what stands empty. */
+/**
+ * Reads and validates a partnership's own journal: who may hold each post or seat, and which are
+ * vacant.
+ */
 @NullMarked
 package org.candour.engine.people;
 

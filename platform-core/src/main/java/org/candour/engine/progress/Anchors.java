@@ -19,7 +19,10 @@ import org.candour.time.On;
 import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
-/** When the events of one review happened, or were planned where a plan is meant. */
+/**
+ * Resolves the anchors of one review, the events that deadlines count from, to their actual or
+ * planned times.
+ */
 record Anchors(
     CaseRecord record,
     ReviewRecord review,
@@ -47,7 +50,7 @@ record Anchors(
         : planned(anchor);
   }
 
-  /** Whether a date that it is counted from is known in part only. */
+  /** Returns whether the anchor depends on a partial date. */
   boolean lackDay(Anchor anchor) {
     return anchor
         .parts()
@@ -70,12 +73,14 @@ record Anchors(
     return next.anyOfIts()
         ? calendar
             .nextMeeting(next.body(), after.day())
-            .map(day -> new Anchored(new On(day), 0)) // no entry of the case says so
+            .map(
+                day ->
+                    new Anchored(new On(day), 0)) // comes from the calendar, not from a case entry
         : meeting(next.body(), after);
   }
 
   private Optional<Anchored> meeting(String body, When after) {
-    // a duty of the case itself waits for a meeting on any review of the case
+    // A duty of the case itself waits for a meeting on any of the case's reviews.
     List<ReviewRecord> on = review.isOfCase() ? record.reviews() : List.of(review);
     return on.stream()
         .flatMap(its -> its.meetingsOf(body).stream())
@@ -94,7 +99,10 @@ record Anchors(
         : Optional.empty();
   }
 
-  /** What is not asked for in this case is not waited for. */
+  /**
+   * Returns whether the event can still occur. A step that is not required in this case is not
+   * waited for.
+   */
   private boolean mayCome(Anchor event) {
     if (event instanceof LastOf several) {
       return several.events().stream().anyMatch(this::mayCome);

@@ -4,15 +4,14 @@ import java.util.Optional;
 import org.candour.time.When;
 
 /**
- * How an endorsement has been answered so far, or how a decision was.
+ * The history of responses to a decision or endorsement.
  *
- * @param sentBack how often it sent the decision back
- * @param silence what silence came to, when nobody answered in time and the framework says what
- *     that means
- * @param instead since when the answer of an endorser stands in the place of what was decided
+ * @param sentBack how many times the endorser has sent the decision back
+ * @param silence the deemed answer, if there was no response in time and the framework defines one
+ * @param instead when an endorser's answer replaced the decision
  */
 public record Answering(int sentBack, Optional<DeemedAnswer> silence, Optional<When> instead) {
-  /** Of an endorsement. */
+  /** Creates the history of an endorsement. */
   public Answering(int sentBack, Optional<DeemedAnswer> silence) {
     this(sentBack, silence, Optional.empty());
   }

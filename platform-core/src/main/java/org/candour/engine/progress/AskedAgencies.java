@@ -13,10 +13,13 @@ import org.candour.pathway.Guard;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 
-/** Which agencies owe an answer of their own in one review, in the order of their ids. */
+/** Determines which agencies owe an individual answer in one review, in id order. */
 public record AskedAgencies(ReviewRecord review, Register register) {
 
-  /** Of those that a duty is for, only those that answered an earlier one as it says. */
+  /**
+   * Returns the agencies that a duty applies to, restricted to those that answered an earlier step
+   * as its guard requires.
+   */
   public SortedSet<String> of(Step step, Owner.ByAgency each) {
     SortedSet<String> asked = new TreeSet<>(each.asked(review.involved(), register));
     List<Guard.After> ways = step.guard().answered();
@@ -27,7 +30,7 @@ public record AskedAgencies(ReviewRecord review, Register register) {
     return asked;
   }
 
-  /** The agencies whose last answer to a step is one of these. */
+  /** Returns the agencies whose latest answer to a step is one of the guard's outcomes. */
   private Set<String> answered(Guard.After how) {
     Set<String> agencies = new HashSet<>();
     for (KnownEntry known : review.of(how.step())) {

@@ -14,16 +14,16 @@ import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 
 /**
- * What stands, what is due, what may be done and why, for one case.
+ * The engine's result for one case: its status, deadlines and available actions, with reasons.
  *
- * @param knownAt as known at this instant: entries recorded later are not seen
- * @param about lateness is judged at this instant
- * @param itself the duties of the case itself, whatever review follows; empty where its framework
+ * @param knownAt the knowledge cut-off; entries recorded later are ignored
+ * @param about the instant at which lateness is evaluated
+ * @param itself the duties of the case itself, independent of any review; empty if the framework
  *     has none
- * @param findings what a correction or a breach leaves to be looked at again
- * @param mistake that the case was opened by mistake, and is owed nothing
- * @param toLookAt which of the findings are on the work list of the business unit
- * @param plan what its reviews recommend, and what is done about it
+ * @param findings the entries that need reconsidering after a correction or a breach
+ * @param mistake present if the case was opened by mistake, in which case nothing is owed
+ * @param toLookAt the findings on the business unit's work list
+ * @param plan the reviews' recommendations and the resulting actions
  */
 public record Assessment(
     Instant knownAt,
@@ -42,7 +42,7 @@ public record Assessment(
     toLookAt = List.copyOf(toLookAt);
   }
 
-  /** A case that was meant, with nothing for the business unit to look at. */
+  /** Creates an assessment with no mistake, work list items or action plan. */
   public Assessment(
       Instant knownAt,
       Instant about,
@@ -64,7 +64,7 @@ public record Assessment(
         ActionPlan.none());
   }
 
-  /** The same where it was opened by mistake: nothing is asked for, due or to be looked at. */
+  /** Returns a copy for a case opened by mistake: nothing is required, due or flagged. */
   public Assessment openedBy(OpenedByMistake its) {
     return new Assessment(
         knownAt,
@@ -79,7 +79,7 @@ public record Assessment(
         ActionPlan.none());
   }
 
-  /** The same once it is erased: what is no longer known asks for nothing anew. */
+  /** Returns a copy for an erased case, so that the missing data creates no new obligations. */
   public Assessment erased(Reason why) {
     return new Assessment(
         knownAt,
@@ -95,9 +95,9 @@ public record Assessment(
   }
 
   /**
-   * Whether no step is left. A duty of the case itself keeps it open once it is asked for; that it
-   * is not known whether it is does not. So does a referral that began nothing, until somebody has
-   * looked at it.
+   * Returns whether no step is outstanding. A duty of the case itself keeps the case open once it
+   * is required, but not while that is unknown. A referral that started no review keeps it open
+   * until it has been dealt with.
    */
   public boolean concluded() {
     return itself.stream()
@@ -107,7 +107,10 @@ public record Assessment(
         && toLookAt.stream().noneMatch(ToLookAt::referral);
   }
 
-  /** The same with what an act answers besides: its own guards go by it. */
+  /**
+   * Returns a copy that includes the facts answered by an act, so that the act's own guards use
+   * them.
+   */
   public Assessment knowing(Map<String, Value> more) {
     if (more.isEmpty()) {
       return this;
@@ -128,7 +131,7 @@ public record Assessment(
         plan);
   }
 
-  /** The same under the reference that it is given at last. */
+  /** Returns a copy with the case's final reference. */
   public Assessment called(String given) {
     return new Assessment(
         knownAt,
@@ -143,7 +146,7 @@ public record Assessment(
         plan);
   }
 
-  /** The same without these steps and what may be done on them. */
+  /** Returns a copy without these steps and their available actions. */
   public Assessment without(List<Unseen> unseen) {
     return new Assessment(
         knownAt,
@@ -173,12 +176,12 @@ public record Assessment(
         plan);
   }
 
-  /** Every review, and after them the case itself where it has duties of its own. */
+  /** Returns every review, followed by the case itself if it has duties of its own. */
   public List<ReviewStanding> all() {
     return Stream.concat(reviews.stream(), itself.stream()).toList();
   }
 
-  /** The same with nothing in it but which reviews there are. */
+  /** Returns a copy that shows only which reviews exist. */
   public Assessment withheld() {
     return new Assessment(
         knownAt,
@@ -190,12 +193,12 @@ public record Assessment(
         List.of());
   }
 
-  /** The standing of one review; without an id that of the case itself. */
+  /** Returns the status of one review, or of the case itself if the id is empty. */
   public Optional<ReviewStanding> review(String id) {
     return all().stream().filter(r -> r.review().equals(id)).findFirst();
   }
 
-  /** Everything that is due and not done, of the case itself and in all reviews, soonest first. */
+  /** Returns all open deadlines of the case and its reviews, soonest first. */
   public List<Due> open() {
     return all().stream()
         .flatMap(r -> r.due().stream())
@@ -205,14 +208,14 @@ public record Assessment(
   }
 
   /**
-   * An entry that the business unit has to look at, on its work list until it has.
+   * An entry on the business unit's work list until it has been dealt with.
    *
    * @param since when the entry was recorded
-   * @param referral whether it is a referral that began nothing, which keeps the case open
-   * @param rule the rule that was not kept
+   * @param referral whether it is a referral that started no review, which keeps the case open
+   * @param rule the rule that was breached
    */
   public record ToLookAt(long place, Instant since, boolean referral, Optional<Rule> rule) {}
 
-  /** Something to look at again, with the entry it speaks of. */
+  /** A finding that needs reconsidering, with the sequence number of its entry. */
   public record Attention(long place, Reason reason) {}
 }

@@ -15,8 +15,9 @@ import org.candour.pathway.Owner;
 import org.candour.rule.Reason;
 
 /**
- * What the disagreements of a case keep from being done in it: as long as one is open, and where a
- * ladder says whose settlement opens it again, until it was settled by one of them.
+ * The steps and reviews that a case's disagreements block. A block applies while the disagreement
+ * is open. If the escalation path says whose settlement lifts it, it applies until one of them has
+ * settled it.
  */
 public final class Blocks {
   private final Facts facts;
@@ -27,7 +28,7 @@ public final class Blocks {
     this.bars = bars(reviews).toList();
   }
 
-  /** One thing that is kept from being done, and the decision that they disagree on. */
+  /** An active block, with the disputed decision that causes it. */
   private record Bar(String review, StepStanding on, OnLadder at, Ladder.Block block) {}
 
   private Stream<Bar> bars(List<ReviewStanding> reviews) {
@@ -55,7 +56,7 @@ public final class Blocks {
     return bars.isEmpty();
   }
 
-  /** Why a step of a review may not be taken, or not come to this. */
+  /** Returns the reasons that block a step of a review, or one of its outcomes. */
   List<Reason> against(String review, StepStanding step, Optional<String> outcome) {
     return bars.stream()
         .filter(bar -> bar.review().equals(review))
@@ -64,7 +65,10 @@ public final class Blocks {
         .toList();
   }
 
-  /** Why a step may not come to this, by a disagreement or because the review forbids it. */
+  /**
+   * Returns every reason why a step may not have this outcome, whether a disagreement or a
+   * prohibition of the review.
+   */
   public List<Reason> keep(ReviewStanding review, StepStanding step, String outcome) {
     Prohibitions forbidden = new Prohibitions(review.type(), facts);
     Optional<String> to = Optional.of(outcome);
@@ -77,7 +81,7 @@ public final class Blocks {
         .toList();
   }
 
-  /** Why a review of this type may not begin. */
+  /** Returns the reasons that block opening a review of this type. */
   public List<Reason> against(String type, String name) {
     return bars.stream()
         .filter(bar -> bar.block().reviews().contains(type))

@@ -10,11 +10,11 @@ import org.candour.journal.Subject;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Everything the engine is given about one case, as values.
+ * The engine's input for one case, as immutable values.
  *
- * @param journal its entries in order
+ * @param journal its entries, in order
  * @param calendar the current calendar
- * @param appointments who holds what, for all dates
+ * @param appointments the appointments for all dates
  */
 public record CaseFile(
     Subject subject,
@@ -26,22 +26,25 @@ public record CaseFile(
     journal = List.copyOf(journal);
   }
 
-  /** Who holds what at a moment, what was left by then left out: what somebody may do or see. */
+  /**
+   * Returns the appointments at an instant, without those already given up. They determine what a
+   * user may do or see.
+   */
   public Appointments held(Instant moment) {
     return appointments.at(moment);
   }
 
-  /** The same with these entries alone. */
+  /** Returns a copy with only these entries. */
   public CaseFile only(List<Entry> some) {
     return new CaseFile(subject, some, frameworks, calendar, appointments);
   }
 
-  /** The same where this calendar holds. */
+  /** Returns a copy with a different calendar. */
   public CaseFile by(WorkingCalendar other) {
     return new CaseFile(subject, journal, frameworks, other, appointments);
   }
 
-  /** The same with one more entry. */
+  /** Returns a copy with an entry appended. */
   public CaseFile plus(Entry entry) {
     List<Entry> longer = new ArrayList<>(journal);
     longer.add(entry);

@@ -19,7 +19,7 @@ import org.candour.journal.Happening.GoesByVersion;
 import org.candour.journal.Happening.ReviewOpened;
 import org.candour.pathway.ReviewType;
 
-/** The journal of a case read once: its facts as they stand, and each review's entries by kind. */
+/** A case's journal indexed in one pass: its current facts and the entries of each review. */
 public final class CaseRecord {
   private final List<KnownEntry> all;
   private final Map<String, Value> facts = new HashMap<>();
@@ -64,7 +64,7 @@ public final class CaseRecord {
     }
   }
 
-  /** An answer is read by the version that judged it. */
+  /** Records the facts answered by an entry, as interpreted by the version that validated it. */
   private void learn(Map<String, Value> said, KnownEntry known) {
     facts.putAll(said);
     said.keySet().forEach(fact -> factPlaces.put(fact, known.place()));
@@ -74,7 +74,7 @@ public final class CaseRecord {
     return asFacts;
   }
 
-  /** The entry that last said this fact; 0 when none did. */
+  /** Returns the sequence number of the entry that last set this fact, or 0 if none did. */
   long placeOf(String fact) {
     return factPlaces.getOrDefault(fact, 0L);
   }
@@ -83,12 +83,12 @@ public final class CaseRecord {
     return reference;
   }
 
-  /** One review, or the case itself. */
+  /** Finds a review, or the case itself. */
   public Optional<ReviewRecord> review(String id) {
     return id.equals(ReviewType.OF_CASE) ? itself : Optional.ofNullable(reviews.get(id));
   }
 
-  /** The case itself; empty before it is opened. */
+  /** Returns the record of the case's own duties, or empty before the case is opened. */
   public Optional<ReviewRecord> itself() {
     return itself;
   }

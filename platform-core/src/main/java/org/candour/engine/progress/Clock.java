@@ -19,18 +19,17 @@ import org.candour.time.When;
 import org.candour.time.WindowReckoning;
 import org.candour.time.WorkingCalendar;
 
-/** Reckons the time limits of one review from what really happened. */
+/** Calculates the deadlines of one review from the events that have occurred. */
 record Clock(WorkingCalendar calendar, Function<Anchor, Optional<Anchored>> anchors) {
 
-  /** An event that happened, and the entry that says so. */
+  /** The time of an anchor event, and the sequence number of its entry. */
   record Anchored(When when, long place) {}
 
   /**
-   * What one limit comes to.
+   * The result of calculating one time limit.
    *
-   * @param closes the reckoning that it is late after; empty while its event has not happened or
-   *     none is set
-   * @param barred the days on which it may not be done
+   * @param closes the calculated deadline; empty if its anchor has not occurred or there is none
+   * @param barred the blackout days
    */
   record Reckoned(
       Optional<Reckoning> opens,
@@ -96,7 +95,7 @@ record Clock(WorkingCalendar calendar, Function<Anchor, Optional<Anchored>> anch
     return new Reckoned(Optional.empty(), Optional.empty(), Optional.of(days), says, place);
   }
 
-  /** Only whether it comes round at all yet: {@link Rounds} says when. */
+  /** Determines only whether the recurrence has started. {@link Rounds} calculates the dates. */
   private Reckoned again(Shape.Again again) {
     String says = "Due " + again.recurrence().words() + ", from: " + again.anchor().name();
     return anchors

@@ -8,15 +8,15 @@ import org.candour.rule.Rule;
 import org.candour.time.When;
 
 /**
- * That a review has ended.
+ * Records that a review has ended.
  *
  * @param by the step that ended it
- * @param outcome the label of what it came to
- * @param rule the rule by which that ends it
+ * @param outcome the label of that step's outcome
+ * @param rule the rule under which it ends the review
  */
 public record Closed(Step by, String outcome, Rule rule, When when) {
 
-  /** The last step of a review in which nothing is left to be done; empty while something is. */
+  /** Returns the ending by the last completed step, or empty if any step is outstanding. */
   public static Optional<Closed> withTheLastOf(List<StepStanding> steps) {
     return steps.stream().allMatch(StepStanding::isDone)
         ? steps.stream().flatMap(step -> metBy(step).stream()).reduce(Closed::later)
@@ -34,14 +34,17 @@ public record Closed(Step by, String outcome, Rule rule, When when) {
     return one.when().start().isAfter(next.when().start()) ? one : next;
   }
 
-  /** Whether a step may be taken all the same: whoever answers what ended it still may. */
+  /**
+   * Returns whether a step is still allowed, such as the endorsement of the step that ended the
+   * review.
+   */
   boolean spares(Step step) {
     return step.guard().evenWhenClosed()
         || step.id().equals(by.id())
         || (step instanceof Step.Endorsement its && its.of().equals(by.id()));
   }
 
-  /** Why something is no longer done. */
+  /** Builds the refusal for something that is no longer possible. */
   public Reason reason(String what) {
     return Reason.of(
             rule,

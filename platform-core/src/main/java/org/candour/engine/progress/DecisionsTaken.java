@@ -18,14 +18,14 @@ import org.candour.pathway.Ladder;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
-/** How the decisions of one review came out, and what those who endorse them answered. */
+/** Derives the status of one review's decisions and their endorsements. */
 record DecisionsTaken(
     ReviewType type,
     ReviewRecord review,
     Map<String, Ladder> ladders,
     Map<String, DeemedAnswer> silent) {
 
-  /** How a decision stands when it was taken, or when those who decide disagree. */
+  /** Returns the status of a decision that has been taken or is in disagreement. */
   Optional<StepStanding> recorded(Step.Decision step) {
     Optional<KnownEntry> made = made(step.id());
     Optional<KnownEntry> raised = review.last(step.id(), DisagreementRaised.class);
@@ -36,7 +36,7 @@ record DecisionsTaken(
     return made.map(known -> returnedOrMet(step, known));
   }
 
-  /** On its first rung, or on the one it last went up to. */
+  /** Returns the disagreement's level: the first, or the one it was last escalated to. */
   private Optional<OnLadder> onLadder(Step.Decision step, KnownEntry raised) {
     return onLadder(step, raised, Long.MAX_VALUE);
   }
@@ -54,7 +54,7 @@ record DecisionsTaken(
         .map(ladder -> new OnLadder(ladder, rung, at.happened(), at.place()));
   }
 
-  /** The rung that settled it, when the decision that stands is a settlement. */
+  /** Returns the level that settled it, if the current decision is a settlement. */
   private Optional<OnLadder> settledOn(Step.Decision step, KnownEntry made) {
     return made.what() instanceof DisagreementSettled
         ? review.of(step.id()).stream()
@@ -81,7 +81,7 @@ record DecisionsTaken(
         : replaced(step, met, answers);
   }
 
-  /** Where endorsers decided otherwise themselves, the last of them is who decided. */
+  /** If endorsers substituted their own decision, the latest substitution applies. */
   private static StepStanding replaced(
       Step.Decision step, StepStanding met, List<StepStanding> answers) {
     return answers.stream()
@@ -109,8 +109,9 @@ record DecisionsTaken(
   }
 
   /**
-   * The decision since which this answer is asked for. Where others sent back an earlier one and
-   * the rest was to stand, that is the earlier one.
+   * Returns the sequence number of the decision from which this endorsement counts. That is an
+   * earlier decision if other endorsers sent it back while leaving the remaining endorsements
+   * valid.
    */
   private long asked(Step.Endorsement endorsement, long decided) {
     long since = decided;
@@ -124,7 +125,10 @@ record DecisionsTaken(
     return since;
   }
 
-  /** Whether a decision was sent back by others alone, who left the rest as it was. */
+  /**
+   * Returns whether a decision was sent back only by other endorsers, all of whom left the
+   * remaining endorsements valid.
+   */
   private boolean leftAlone(Step.Endorsement endorsement, long from, long until) {
     List<StepStanding> returns =
         type.steps().stream()
@@ -151,12 +155,12 @@ record DecisionsTaken(
         .map(k -> StepStanding.met(step, k, given(k), label(step, given(k))));
   }
 
-  /** How an endorsement stands when the decision that stands has been answered. */
+  /** Returns the status of an endorsement if the current decision has been answered. */
   Optional<StepStanding> recorded(Step.Endorsement step) {
     return made(step.of()).flatMap(decided -> answered(step, decided.place()));
   }
 
-  /** By an answer that was given, else by what silence means. */
+  /** Uses the explicit answer, or else the deemed answer. */
   private Optional<StepStanding> answered(Step.Endorsement step, long decided) {
     return answerAfter(step, decided)
         .map(answer -> StepStanding.met(step, answer, given(answer), label(step, given(answer))))
@@ -188,7 +192,7 @@ record DecisionsTaken(
         .orElse(false);
   }
 
-  /** How often an endorser sent the decision back. */
+  /** Counts how many times an endorser sent the decision back. */
   int sentBack(Step.Endorsement step) {
     return (int)
         review.of(step.id()).stream()
@@ -201,7 +205,7 @@ record DecisionsTaken(
     return decisions(step).stream().findFirst();
   }
 
-  /** How it was decided each time, the last first. */
+  /** Returns every decision on a step, latest first. */
   private List<KnownEntry> decisions(String step) {
     return review.of(step).stream()
         .filter(k -> k.what() instanceof DecisionMade || k.what() instanceof DisagreementSettled)

@@ -5,13 +5,13 @@ import org.candour.rule.Reason;
 import org.candour.time.When;
 
 /**
- * An answer that nobody gave: what silence means once the time for it has passed. It follows from
- * the record and is never written.
+ * The answer assumed when there is no response in time. It is derived from the journal and never
+ * stored.
  *
- * @param decided the entry of the decision that was not answered
- * @param outcome what it comes to, by id
- * @param when the end of the time
- * @param since the first instant that was too late for an answer
- * @param why in words, with how the time was counted
+ * @param decided the sequence number of the unanswered decision
+ * @param outcome the id of the assumed outcome
+ * @param when the end of the time allowed
+ * @param since the first instant that was too late to answer
+ * @param why an explanation, including how the time was calculated
  */
 public record DeemedAnswer(long decided, String outcome, When when, Instant since, Reason why) {}

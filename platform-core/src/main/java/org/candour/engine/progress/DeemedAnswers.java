@@ -16,13 +16,13 @@ import org.candour.time.On;
 import org.candour.time.When;
 
 /**
- * Finds the answers that nobody gave in time and that the framework takes for given. One of them
- * may open a step whose answer is then missing too, so that the review is read again until no more
- * are found.
+ * Finds the endorsements that the framework deems answered because their time has passed. A deemed
+ * answer can open another step that is also unanswered, so the review is read repeatedly until no
+ * more are found.
  */
 public record DeemedAnswers(ReviewType type, Instant about) {
 
-  /** The review as it stands with them. */
+  /** Reads the review with all deemed answers applied. */
   public StepReader read(Function<Map<String, DeemedAnswer>, StepReader> reading) {
     Map<String, DeemedAnswer> known = new HashMap<>();
     StepReader steps = reading.apply(Map.copyOf(known));
@@ -47,7 +47,7 @@ public record DeemedAnswers(ReviewType type, Instant about) {
         .filter(its -> its.silent().isPresent());
   }
 
-  /** A time that had passed before there was anything to answer means nothing. */
+  /** A deadline that passed before there was a decision to answer has no effect. */
   private Optional<DeemedAnswer> silent(Step.Endorsement its, StepReader steps) {
     StepStanding standing = steps.of(its.id());
     EndorsementOutcome outcome = its.silent().orElseThrow();

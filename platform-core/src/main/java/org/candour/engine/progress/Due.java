@@ -13,20 +13,21 @@ import org.candour.time.Reckoning;
 import org.candour.time.When;
 
 /**
- * One thing that is due: who owes it, by when, counted from what.
+ * A deadline: who owes a step, by when, and counted from what.
  *
- * @param owes the code of who owes it; for each involved agency, the agency
- * @param owesName the same in words
- * @param reckoning how the day was counted; empty while what it counts from has not happened, or
- *     where no clock is set
- * @param opens the other end of a window: not sooner than this
- * @param says the whole in words, also when there is no date
- * @param anchorPlace the entry it is counted from, 0 for none: with the due moment it names the
- *     occurrence
- * @param extendedFrom the day before it was extended
- * @param barred the days on which it may not be done
- * @param met when it was met; empty while it is not
- * @param nobody that there is nobody to do it, in words; empty where there is somebody
+ * @param owes the code of the responsible party; the individual agency if each involved agency owes
+ *     it
+ * @param owesName that party's display name
+ * @param reckoning how the date was calculated; empty if its anchor has not occurred or no limit is
+ *     set
+ * @param opens the start of the window, before which it is too early
+ * @param says a full description, even if there is no date
+ * @param anchorPlace the sequence number of the entry it counts from, or 0; with the due time it
+ *     identifies the occurrence
+ * @param extendedFrom the due date before any extension
+ * @param barred the blackout days
+ * @param met when it was met; empty until then
+ * @param nobody a message if no one holds the responsible role; otherwise empty
  */
 public record Due(
     String review,
@@ -46,7 +47,7 @@ public record Due(
     Optional<Barred> barred,
     Optional<When> met,
     Optional<String> nobody) {
-  /** Something due that nobody has done. */
+  /** Creates a deadline that has not been met. */
   public Due(
       String review,
       String step,
@@ -83,21 +84,21 @@ public record Due(
         Optional.empty());
   }
 
-  /** Soonest first; what has no date yet comes last. */
+  /** Orders by due time, with undated deadlines last. */
   public static final Comparator<Due> SOONEST =
       Comparator.comparing(d -> d.dueBefore().orElse(Instant.MAX));
 
-  /** Where it is. */
+  /** The state of a deadline. */
   public enum State {
-    /** What it counts from has not happened. */
+    /** Its anchor event has not occurred. */
     NOT_YET_RUNNING,
     OPEN,
     OVERDUE,
     MET,
     MET_LATE,
-    /** One time of several that passed without it, and that nobody can make up for. */
+    /** An occurrence of a recurring duty that passed and cannot be made up. */
     MISSED,
-    /** Its step was never begun and is no longer asked. */
+    /** Its step was never started and is no longer required. */
     NO_LONGER_ASKED
   }
 
@@ -108,17 +109,17 @@ public record Due(
         : Optional.empty();
   }
 
-  /** Whether somebody still owes it. */
+  /** Returns whether it is still owed. */
   public boolean isOpen() {
     return state == State.OPEN || state == State.OVERDUE || state == State.NOT_YET_RUNNING;
   }
 
-  /** The same with when it was met. */
+  /** Returns a copy with the time at which it was met. */
   Due met(Optional<When> when) {
     return with(when, nobody);
   }
 
-  /** The same, saying where there is nobody left to do it. */
+  /** Returns a copy that notes if the responsible role is vacant. */
   Due owedBy(Responsible responsible) {
     return isOpen() ? with(met, responsible.nobody(owes)) : this;
   }
@@ -144,38 +145,40 @@ public record Due(
         left);
   }
 
-  /** How late it was met, or is by now, in the unit of its limit; empty where it is in time. */
+  /** Describes how late it was met, or is now, in the unit of its limit. Empty if it is on time. */
   public Optional<String> late(Instant now) {
     return state == State.MET_LATE
         ? met.flatMap(this::lateAt)
         : state == State.OVERDUE ? lateAt(new At(now)) : Optional.empty();
   }
 
-  /** How late it would be at this time, in the unit of its limit: "1 working day". */
+  /**
+   * Describes how late it would be at this time, in the unit of its limit, such as "1 working day".
+   */
   public Optional<String> lateAt(When when) {
     return dueBefore.flatMap(
         before ->
             reckoning.flatMap(its -> new Lateness(unit(its), before, its.calendar()).at(when)));
   }
 
-  /** Which day of how many it is: "Day 14 of 15 working days"; empty where that says nothing. */
+  /** Describes progress, such as "Day 14 of 15 working days". Empty if that does not apply. */
   public Optional<String> dayOf(Instant now) {
     return state != State.OPEN
         ? Optional.empty()
         : day().flatMap(last -> reckoning.flatMap(r -> Lateness.dayOf(r, last, Civil.dayOf(now))));
   }
 
-  /** More time is given to the end of a day, so what ran to the hour does so no more. */
+  /** Extensions run to the end of a day, so an extended limit no longer counts in hours. */
   private Optional<Limit> unit(Reckoning its) {
     return Optional.of(its.limit()).filter(limit -> !limit.toTheMoment() || extendedFrom.isEmpty());
   }
 
-  /** Why no work is done on its last day; empty where it is a working day. */
+  /** Returns why the due date is not a working day, or empty if it is one. */
   public Optional<String> closed() {
     return day().flatMap(day -> reckoning.flatMap(r -> r.calendar().closed(day)));
   }
 
-  /** The last day on which it is in time. */
+  /** Returns the last day on which it is on time. */
   public Optional<LocalDate> day() {
     return dueBefore.map(before -> Civil.dayOf(before.minusNanos(1000)));
   }

@@ -23,7 +23,7 @@ import org.candour.pathway.TimeLimit;
 import org.candour.time.Civil;
 import org.candour.time.Reckoning;
 
-/** Turns the time limits of a step into what is due, from whom and since when it is late. */
+/** Turns a step's time limits into deadlines, each with its owner and due time. */
 record Dues(
     Framework framework,
     ReviewRecord review,
@@ -51,7 +51,7 @@ record Dues(
           only.filter(its -> its.answer() == Answer.NOT_KNOWN)
               .map(Dues::unsure)
               .orElseGet(() -> clock.reckon(limit, extended.map(MoreTime.Given::day)));
-      // what it counts from may have been corrected since: more time never shortens
+      // The anchor may have been corrected since; an extension must never shorten a deadline.
       Optional<MoreTime.Given> later =
           extended.filter(
               its -> reckoned.closes().map(r -> !its.day().isBefore(r.day())).orElse(true));
@@ -66,7 +66,7 @@ record Dues(
     return all;
   }
 
-  /** A limit for some cases runs once it is known whether this is one of them. */
+  /** A conditional limit does not start until it is known whether it applies. */
   private static Reckoned unsure(Finding only) {
     String says =
         "This time limit is for some cases only, and "
@@ -75,7 +75,7 @@ record Dues(
     return new Reckoned(Optional.empty(), Optional.empty(), says, 0);
   }
 
-  /** Its own, and those that count back from what is planned to come after it. */
+  /** Returns the step's own limits, plus those counted back from a later planned step. */
   private List<TimeLimit> limits(Step step) {
     List<TimeLimit> back = ahead.countedBack(step.id(), review);
     return back.isEmpty()
@@ -102,10 +102,10 @@ record Dues(
         new OwedBy(owner.code(), owner.name()));
   }
 
-  /** Who owes it. */
+  /** The responsible party. */
   private record OwedBy(String code, String name) {}
 
-  /** What those who decide disagree on is owed by the rung that has it, as far as that is known. */
+  /** A disputed decision is owed by its current escalation level, if that is known. */
   private Owner owes(StepStanding standing) {
     return standing.onRung().isPresent() && !standing.isDone()
         ? standing.takenBy(rungs.facts()).orElse(standing.step().owner())
@@ -113,8 +113,8 @@ record Dues(
   }
 
   /**
-   * Each agency that is asked and has not answered owes for itself; before any is, they owe
-   * together.
+   * Each asked agency that has not answered owes individually. Until any is asked, they owe as a
+   * group.
    */
   private List<OwedBy> owing(StepStanding standing) {
     Owner owner = owes(standing);
@@ -129,7 +129,7 @@ record Dues(
     return open.stream().map(a -> new OwedBy(AGENCY + a, name(a))).toList();
   }
 
-  /** The day that this agency was given for itself, whatever the others have. */
+  /** Returns the agency's individual deadline, which overrides the common one. */
   private Optional<MoreTime.Given> ownDay(Step step, TimeLimit limit, OwedBy owedBy) {
     boolean has = !limit.target() && (limit.shape().lastDay() || set(limit));
     return has && owedBy.code().startsWith(AGENCY)
@@ -182,15 +182,15 @@ record Dues(
   }
 
   /**
-   * An endorser who sent a decision back has answered, and owes nothing until there is a new one. A
-   * decision that was sent back is owed again, by its own limit.
+   * An endorser who sent a decision back has answered, and owes nothing until there is a new
+   * decision. The decision itself is owed again, under its own limit.
    */
   private static boolean done(StepStanding standing) {
     return standing.state() == State.MET
         || (standing.state() == State.RETURNED && standing.step() instanceof Step.Endorsement);
   }
 
-  /** Without a last day: whether it can be done now all the same. */
+  /** Returns whether a limit without a due date is nevertheless running. */
   private static boolean runs(StepStanding standing, TimeLimit limit, Reckoned reckoned) {
     return limit.shape() instanceof Shape.SetByCase
         ? standing.state() != State.WAITS

@@ -13,10 +13,10 @@ import org.candour.journal.Happening.StepDone;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 
-/** How the duties of one review were done, once or by each agency that is asked. */
+/** Derives the status of one review's duties, whether done once or by each asked agency. */
 record Duties(ReviewRecord review, Register register) {
 
-  /** How a duty stands when it has been done. */
+  /** Returns the status of a duty that has been completed. */
   Optional<StepStanding> recorded(Step.Obligation step) {
     if (step.owner() instanceof Owner.ByAgency each) {
       return all(step, asked(step, each));
@@ -31,18 +31,18 @@ record Duties(ReviewRecord review, Register register) {
         .or(() -> byReferral(step));
   }
 
-  /** Which agencies owe an answer of their own. */
+  /** Returns the agencies that owe an individual answer. */
   private Set<String> asked(Step.Obligation step, Owner.ByAgency each) {
     return new AskedAgencies(review, register).of(step, each);
   }
 
-  /** Whether an agency that is asked has still to answer. */
+  /** Returns whether any asked agency has yet to answer. */
   boolean owed(Step.Obligation step) {
     return step.owner() instanceof Owner.ByAgency each
         && !answers(step).keySet().containsAll(asked(step, each));
   }
 
-  /** Whether any agency is asked at all. */
+  /** Returns whether any agency is asked. */
   boolean asksAny(Step.Obligation step) {
     return step.owner() instanceof Owner.ByAgency each && !asked(step, each).isEmpty();
   }
@@ -53,7 +53,7 @@ record Duties(ReviewRecord review, Register register) {
         : Optional.empty();
   }
 
-  /** The same with what each agency has answered so far. */
+  /** Adds each agency's answer so far to the status. */
   StepStanding answered(Step.Obligation step, StepStanding open) {
     return step.owner() instanceof Owner.ByAgency ? open.answeredBy(answers(step)) : open;
   }
@@ -78,7 +78,7 @@ record Duties(ReviewRecord review, Register register) {
     return answers;
   }
 
-  /** Answers may be typed up in any order: what counts is when the last of them came. */
+  /** Answers may be entered in any order, so use the one that occurred last. */
   private KnownEntry latest(Step.Obligation step, Set<String> asked) {
     List<KnownEntry> answers =
         review.of(step.id()).stream()

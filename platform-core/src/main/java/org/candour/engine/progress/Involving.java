@@ -7,12 +7,12 @@ import org.candour.journal.Happening.StepDone;
 import org.candour.pathway.Step;
 
 /**
- * An agency that answers that it is involved is asked from then on like one that was named: nobody
- * has to repeat what it said.
+ * Treats an agency that answers that it is involved as if it had been named, so that it does not
+ * have to be named separately.
  */
 record Involving(History frameworks) {
 
-  /** The agency that an entry involves by its answer. */
+  /** Returns the agency that an entry's answer makes involved, if any. */
   Optional<String> by(KnownEntry known, ReviewRecord review) {
     return known.what() instanceof StepDone it
         ? frameworks

@@ -19,17 +19,16 @@ import org.candour.time.WorkingCalendar;
 import org.candour.time.WorkingDays;
 
 /**
- * How late something is, in the unit of its limit: a limit of working days is missed by working
- * days.
+ * Describes lateness in the unit of the limit: a limit in working days is missed by working days.
  *
- * @param unit by what it was counted; empty: by the calendar alone
- * @param tooLateFrom the first instant that is late
+ * @param unit the limit that supplies the unit; empty for calendar days
+ * @param tooLateFrom the first instant that counts as late
  */
 public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalendar calendar) {
-  /** Beyond these, hours say less than days. */
+  /** Beyond this many hours, lateness is shown in days. */
   private static final int MOST_HOURS = 72;
 
-  /** How late it is at this time: "1 working day". Empty where it is not late. */
+  /** Describes the lateness at this time, such as "1 working day". Empty if it is not late. */
   public Optional<String> at(When when) {
     if (when.start().isBefore(tooLateFrom)) {
       return Optional.empty();
@@ -45,7 +44,7 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
             : words(ChronoUnit.DAYS.between(last, when.day()), "day"));
   }
 
-  /** The unit in which a shape of limit counts, as far as it has one. */
+  /** Returns the unit that a limit shape counts in, if it has a single one. */
   public static Optional<Limit> unit(Shape shape) {
     if (shape instanceof Shape.Within within) {
       return Optional.of(within.limit());
@@ -72,10 +71,10 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
   }
 
   /**
-   * Which day of how many it is, in the unit of the limit: "Day 14 of 15 working days". Empty for
-   * what runs to the hour, is counted backwards or has not begun.
+   * Describes progress in the unit of the limit, such as "Day 14 of 15 working days". Empty for a
+   * limit that counts hours, counts backwards or has not started.
    *
-   * @param due the last day, with what it was extended by
+   * @param due the due date, including any extension
    */
   static Optional<String> dayOf(Reckoning its, LocalDate due, LocalDate today) {
     Limit limit = its.limit() instanceof Including including ? including.of() : its.limit();

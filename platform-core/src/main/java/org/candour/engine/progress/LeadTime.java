@@ -16,15 +16,18 @@ import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The other end of "at least so long before": how soon a step may come, given what has to come
- * before it.
+ * Applies lead times ("at least this long before") in the forward direction: the earliest date of a
+ * step, given what must precede it.
  */
 record LeadTime(ReviewType type, Function<String, StepStanding> steps, WorkingCalendar calendar) {
 
-  /** How soon a step may come, by the limit of another. */
+  /** The earliest date of a step, derived from another step's limit. */
   record Opening(TimeLimit limit, Reckoning opens, String says, long place) {}
 
-  /** What keeps this step from coming too soon. What is not asked in this case keeps nothing. */
+  /**
+   * Returns the earliest-date constraints on a step. Steps that are not required in this case
+   * impose none.
+   */
   List<Opening> of(String step, Instant about) {
     return type.aheadOf(step).stream()
         .distinct()
@@ -33,7 +36,7 @@ record LeadTime(ReviewType type, Function<String, StepStanding> steps, WorkingCa
         .toList();
   }
 
-  /** Counted back from what is planned to come so long after this step, once it is planned. */
+  /** Returns the limits counted back from later steps, once those have a planned date. */
   List<TimeLimit> countedBack(String step, ReviewRecord review) {
     return type.countedBack(step).stream()
         .filter(
@@ -53,7 +56,7 @@ record LeadTime(ReviewType type, Function<String, StepStanding> steps, WorkingCa
     return anchor instanceof Anchor.StepPlanned planned && planned.step().equals(step);
   }
 
-  /** As long as the first has not been done, it can be done today at the soonest. */
+  /** Until the earlier step is done, count from today, which is the soonest it can be done. */
   private Opening opening(Step first, TimeLimit limit, Instant about) {
     StepStanding standing = steps.apply(first.id());
     When from = standing.met().orElse(new At(about));

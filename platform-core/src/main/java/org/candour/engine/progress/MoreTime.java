@@ -11,15 +11,16 @@ import org.candour.time.Civil;
 import org.candour.time.Reckoning;
 
 /**
- * To which day a limit was put off. More time for a decision is more time for everything that hangs
- * on the same clock: its other limits, whoever answers it, and what comes after it. An aim stays.
+ * Calculates the extended date of a limit. Extending a decision also extends everything with the
+ * same anchor: its other limits, its endorsements and the steps after it. Target dates do not move
+ * with it.
  */
 record MoreTime(ReviewType type, ReviewRecord review, Clock clock) {
 
   /**
-   * A later day.
+   * An extended date.
    *
-   * @param how how it came to it, in words
+   * @param how a description of how it came about
    */
   record Given(LocalDate day, String how) {}
 
@@ -55,7 +56,7 @@ record MoreTime(ReviewType type, ReviewRecord review, Clock clock) {
         && one.shape().anchors().equals(other.shape().anchors());
   }
 
-  /** As many working days later as the other was put off by. */
+  /** Moves the limit by as many working days as the other one was extended. */
   private Optional<Given> with(Step first, TimeLimit other, TimeLimit limit) {
     return review
         .extendedTo(first.id(), other.rule().id().value())

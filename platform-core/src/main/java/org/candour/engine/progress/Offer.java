@@ -8,10 +8,10 @@ import org.candour.form.Ask;
 import org.candour.rule.Reason;
 
 /**
- * Something that might be done next, and every reason why it is refused if it is.
+ * An action that could be taken next on a step, with every reason that currently blocks it.
  *
- * @param act what kind of act, as the name of the entry it would write
- * @param options the choices it has, each with why it is refused
+ * @param act the kind of action, named after the entry it would write
+ * @param options its choices, each with any reasons that block it
  */
 public record Offer(
     Act act,
@@ -26,7 +26,7 @@ public record Offer(
     asks = List.copyOf(asks);
   }
 
-  /** The acts on a review. */
+  /** The kinds of action on a review. */
   public enum Act {
     DO,
     PLAN_MEETING,
@@ -39,7 +39,7 @@ public record Offer(
     SETTLE_DISAGREEMENT
   }
 
-  /** One choice. */
+  /** One choice, with any reasons that block it. */
   public record Choice(String id, String label, List<Reason> refused, Optional<String> note) {
     public Choice {
       refused = List.copyOf(refused);
@@ -51,7 +51,7 @@ public record Offer(
     }
   }
 
-  /** The same with more reasons against some of its options. */
+  /** Returns a copy with further reasons against some of its options. */
   public Offer refusing(Function<Choice, List<Reason>> more) {
     boolean comesToIt =
         act == Act.DO || act == Act.DECIDE || act == Act.ENDORSE || act == Act.SETTLE_DISAGREEMENT;
@@ -74,7 +74,7 @@ public record Offer(
     return new Offer(act, step, label, refused, options, List.of());
   }
 
-  /** Whether nothing refuses it. */
+  /** Returns whether nothing blocks it. */
   public boolean open() {
     return refused.isEmpty();
   }

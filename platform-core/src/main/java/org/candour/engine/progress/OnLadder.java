@@ -10,31 +10,31 @@ import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Where a disagreement is on its ladder.
+ * A disagreement's position on its escalation path.
  *
- * @param from the number of the rung it came to: it lies with the first from there on that is for
- *     the case
- * @param since when it came there
- * @param place the entry that took it there
+ * @param from the level it was escalated to; it rests with the first level from there that applies
+ *     to the case
+ * @param since when it reached that level
+ * @param place the sequence number of the entry that took it there
  */
 public record OnLadder(Ladder ladder, int from, When since, long place) {
 
-  /** The rung it lies with. */
+  /** Returns the level it currently rests with. */
   public Optional<Ladder.Reached> with(Facts facts) {
     return ladder.from(from, facts);
   }
 
-  /** Who has to settle it now; nobody while that is not known. */
+  /** Returns who has to settle it now, or empty if that is unknown. */
   public Optional<Owner> settles(Facts facts) {
     return with(facts).flatMap(Ladder.Reached::owner);
   }
 
-  /** The rung it goes to next; empty beyond the last. */
+  /** Returns the next level, or empty after the last. */
   public Optional<Ladder.Reached> next(Facts facts) {
     return with(facts).flatMap(its -> ladder.from(its.number() + 1, facts));
   }
 
-  /** How long the rung has, when it has a limit. */
+  /** Returns the current level's deadline, if it has a time limit. */
   Optional<Reckoning> time(Facts facts, WorkingCalendar calendar) {
     return with(facts)
         .filter(its -> its.owner().isPresent())
@@ -42,7 +42,7 @@ public record OnLadder(Ladder ladder, int from, When since, long place) {
         .map(limit -> limit.from(since, calendar));
   }
 
-  /** The rule of the rung it lies with. */
+  /** Returns the rule of the current level. */
   Rule rule(Facts facts) {
     return with(facts).flatMap(its -> its.rung().rule()).orElse(ladder.rule());
   }

@@ -6,14 +6,14 @@ import org.candour.rule.Reason;
 import org.candour.time.When;
 
 /**
- * That a case was opened by mistake: it stays in the record and is owed nothing.
+ * Marks a case as opened by mistake. It stays in the audit trail, but nothing is owed in it.
  *
- * @param place the entry that says so; withdrawing it takes it back
- * @param instead the reference of the case that it was opened beside, when there are two of one
+ * @param place the sequence number of the entry; withdrawing that entry reverses it
+ * @param instead the reference of the correct case, if this one is a duplicate
  */
 public record OpenedByMistake(long place, When when, Optional<String> instead) {
 
-  /** What the record says of it; empty where the case was meant, or is meant again. */
+  /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
   public static Optional<OpenedByMistake> in(CaseRecord record) {
     return record.all().stream()
         .filter(known -> known.stands() && known.what() instanceof CaseSetAside)
@@ -24,7 +24,7 @@ public record OpenedByMistake(long place, When when, Optional<String> instead) {
                     known.place(), known.happened(), ((CaseSetAside) known.what()).instead()));
   }
 
-  /** Why nothing is done in it. */
+  /** Builds the refusal for acting in the case. */
   public Reason reason() {
     return Reason.integrity(
             "what",

@@ -9,7 +9,7 @@ import org.candour.pathway.Choice;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
-/** The options of a decision, each with why it may not be chosen in a case with these facts. */
+/** Lists a decision's options, each with the reason, if any, why the case's facts rule it out. */
 public record Options(Facts facts) {
 
   public List<Offer.Choice> of(Step.Decision decision) {
@@ -22,8 +22,8 @@ public record Options(Facts facts) {
   }
 
   /**
-   * Why an option may not be chosen in this case. An option that turns on something not known yet
-   * is withheld too.
+   * Returns why an option cannot be chosen in this case. An option that depends on an unknown fact
+   * is unavailable too.
    */
   public Optional<Reason> withheld(Step.Decision decision, Choice option) {
     return option

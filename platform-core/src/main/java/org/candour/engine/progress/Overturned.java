@@ -7,7 +7,7 @@ import org.candour.pathway.EndorsementOutcome;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
-/** What an answer that sent a decision back keeps the decision from coming to again. */
+/** Finds the options that an endorser ruled out when sending a decision back. */
 record Overturned(ReviewStanding review) {
 
   List<Reason> against(Step decision, String option) {

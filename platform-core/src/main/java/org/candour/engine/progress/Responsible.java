@@ -13,8 +13,8 @@ import org.candour.pathway.Owner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether there is anybody to do what is owed, on one day. A post that nobody holds owes on, and so
- * does an agency that nobody acts for: it has to be said.
+ * Checks whether the party that owes a step has any holder on a day. A vacant post, or an agency
+ * with no representative, still owes it, so the vacancy has to be shown.
  */
 public final class Responsible {
   private final Owner.Seats in;
@@ -22,9 +22,9 @@ public final class Responsible {
   private final Map<String, Optional<String>> known = new HashMap<>();
 
   /**
-   * On a day.
+   * Creates the check for a day.
    *
-   * @param in who holds what then, and the bodies of the version that the duty goes by
+   * @param in the appointments on that day, and the bodies of the version that the duty uses
    */
   public Responsible(Owner.Seats in, LocalDate day) {
     this.in = in;
@@ -32,16 +32,19 @@ public final class Responsible {
   }
 
   /**
-   * That nobody can do it, in words; empty where somebody can, or where it is not ours to say.
+   * Returns a message if no one can do it. Empty if the role is filled or the service cannot tell.
    *
-   * @param owes the code of who owes it
+   * @param owes the code of the responsible party
    */
   public Optional<String> nobody(String owes) {
     return known.computeIfAbsent(
         owes, code -> owner(code).filter(owner -> !held(owner)).map(Responsible::says));
   }
 
-  /** Which seats a body has, and who chairs it, may turn on facts of a case that are not known. */
+  /**
+   * A body's seats and chair may depend on unknown facts, in which case they are assumed to be
+   * filled.
+   */
   private boolean held(Owner owner) {
     if (owner instanceof Owner.OfBody its) {
       Body body = in.bodies().get(its.body());
@@ -60,7 +63,7 @@ public final class Responsible {
         .anyMatch(person -> owner.isHeldBy(person, day, in));
   }
 
-  /** Whether it can make its holder the owner: whoever else is there need not be looked at. */
+  /** A cheap pre-filter for appointments that could make their holder the owner. */
   private static boolean mayBe(Appointment one, Owner owner) {
     if (owner instanceof Owner.HolderOf its) {
       return one.holding() instanceof HoldsPost held && held.post().equals(its.post());

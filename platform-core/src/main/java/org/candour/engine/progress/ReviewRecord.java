@@ -31,7 +31,7 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 import org.candour.time.When;
 
-/** What the journal says of one review, by step. Only entries with effect are in it. */
+/** The effective entries of one review, indexed by step. */
 public final class ReviewRecord {
   private final KnownEntry opening;
   private final ReviewOpened opened;
@@ -52,30 +52,30 @@ public final class ReviewRecord {
     this.version = version;
   }
 
-  /** What the journal says of the case itself, by the version it was opened under. */
+  /** Creates the record of the case's own duties, under the version it was opened with. */
   static ReviewRecord ofCase(KnownEntry opening) {
     return new ReviewRecord(
         opening, new ReviewOpened(ReviewType.OF_CASE, ReviewType.OF_CASE, "", Map.of()));
   }
 
-  /** The same counted from this referral. */
+  /** Returns a copy that counts from this referral. */
   ReviewRecord referred(KnownEntry referral) {
     ReviewRecord its = new ReviewRecord(referral, opened, version);
     all.forEach(its::add);
     return its;
   }
 
-  /** From here on it goes by another version. */
+  /** Switches the review to another framework version. */
   void goesBy(int other) {
     version = other;
   }
 
-  /** Whether it is of the case itself rather than of a review. */
+  /** Returns whether this is the record of the case itself rather than of a review. */
   boolean isOfCase() {
     return opened.review().equals(ReviewType.OF_CASE);
   }
 
-  /** The review that a happening belongs to, when it belongs to one. */
+  /** Returns the id of the review that an event belongs to, if any. */
   public static Optional<String> reviewOf(Happening what) {
     if (what instanceof AgenciesNamed it) {
       return Optional.of(it.review());
@@ -86,7 +86,7 @@ public final class ReviewRecord {
     return StepOf.in(what).map(StepOf::review);
   }
 
-  /** The place of the entry that a happening corrects or speaks of, when it does. */
+  /** Returns the sequence number of the entry that an event corrects or responds to, if any. */
   public static Optional<Long> aboutEntry(Happening what) {
     if (what instanceof Corrected it) {
       return Optional.of(it.place());
@@ -95,10 +95,11 @@ public final class ReviewRecord {
   }
 
   /**
-   * The same without what was opened again: an entry of such a step counts no more, and the step is
-   * to be taken anew. That holds for the entry that opened it too, where it is of a later step. A
-   * decision that was sent back opens what came after it: what was done for the first decision is
-   * not done for the second.
+   * Returns a copy without the entries of reopened steps, which must be taken again. That includes
+   * the reopening entry itself if it belongs to a later step.
+   *
+   * <p>Sending a decision back reopens the steps after it: work done for the first decision does
+   * not count for the second.
    */
   public ReviewRecord reopened(ReviewType type) {
     List<KnownEntry> taken = all.stream().filter(k -> comesTo(k.what()).isPresent()).toList();
@@ -125,7 +126,7 @@ public final class ReviewRecord {
     return left;
   }
 
-  /** The steps after a decision that this entry sent back, without those that answer it. */
+  /** Returns the steps after a decision that this entry sent back, except its endorsements. */
   private static Stream<String> afterSentBack(ReviewType type, KnownEntry known) {
     return StepOf.in(known.what())
         .flatMap(of -> type.step(of.step()))
@@ -144,7 +145,7 @@ public final class ReviewRecord {
             .isPresent();
   }
 
-  /** Whether a step is the decision itself, or an endorsement of it. */
+  /** Returns whether a step is the decision itself or an endorsement of it. */
   private static boolean answers(ReviewType type, String id, String decision) {
     return id.equals(decision)
         || type.step(id)
@@ -166,7 +167,7 @@ public final class ReviewRecord {
         .orElse(Stream.empty());
   }
 
-  /** What an option opens again, opens when an endorser chooses it in the place of others too. */
+  /** An option reopens the same steps when an endorser substitutes it. */
   private static Stream<String> instead(ReviewType type, Step step, String outcome) {
     return step instanceof Step.Endorsement its
         ? its.outcome(outcome).flatMap(EndorsementOutcome::instead).stream()
@@ -177,7 +178,7 @@ public final class ReviewRecord {
         : Stream.empty();
   }
 
-  /** The option or outcome that an entry brings a step to. */
+  /** Returns the option or outcome that an event gives its step. */
   public static Optional<String> comesTo(Happening what) {
     if (what instanceof DecisionMade it) {
       return Optional.of(it.option());
@@ -229,37 +230,37 @@ public final class ReviewRecord {
     return involved;
   }
 
-  /** Whether any of its limits was extended. */
+  /** Returns whether any of the review's limits has been extended. */
   boolean isExtended() {
     return !extensions.isEmpty();
   }
 
-  /** The day to which a step's limit of this rule was extended, when it was. */
+  /** Returns the extended date of a step's limit under this rule, if any. */
   Optional<LocalDate> extendedTo(String step, String rule) {
     return Optional.ofNullable(extensions.get(limit(step, rule)));
   }
 
-  /** The last day that an agency was given for itself in a step. */
+  /** Returns an agency's individual deadline for a step, if any. */
   Optional<LocalDate> ownDay(String step, String agency) {
     return Optional.ofNullable(ownDays.get(limit(step, agency)));
   }
 
-  /** Two steps may have limits of one rule. */
+  /** The key includes the step, because two steps may have limits under the same rule. */
   private static String limit(String step, String rule) {
     return step + " " + rule;
   }
 
-  /** The entries about a step, in order. */
+  /** Returns a step's entries, in order. */
   public List<KnownEntry> of(String step) {
     return byStep.getOrDefault(step, List.of());
   }
 
-  /** The last entry of one kind about a step. */
+  /** Returns a step's latest entry of one type. */
   Optional<KnownEntry> last(String step, Class<? extends Happening> kind) {
     return of(step).stream().filter(k -> kind.isInstance(k.what())).reduce((a, b) -> b);
   }
 
-  /** When a step was done, each time. */
+  /** Returns each time that a step was done. */
   List<When> done(String step) {
     return of(step).stream()
         .filter(k -> k.what() instanceof StepDone)
@@ -267,10 +268,10 @@ public final class ReviewRecord {
         .toList();
   }
 
-  /** A day that was set, and the entry that set it. */
+  /** A planned date, and the sequence number of the entry that set it. */
   record Planned(When on, long place) {}
 
-  /** The day for which a step is planned, as it was last set. */
+  /** Returns a step's latest planned date. */
   Optional<Planned> planned(String step) {
     return of(step).stream()
         .filter(k -> !isCalledOff(k))
@@ -278,7 +279,7 @@ public final class ReviewRecord {
         .reduce((a, b) -> b);
   }
 
-  /** Whether it sets a meeting that was called off later. */
+  /** Returns whether the entry schedules a meeting that was later cancelled. */
   private boolean isCalledOff(KnownEntry known) {
     return known.what() instanceof SittingPlanned it
         && of(it.step()).stream()
@@ -299,7 +300,7 @@ public final class ReviewRecord {
         : Optional.empty();
   }
 
-  /** The meetings of a body that are set for this review, each for the day last set. */
+  /** Returns a body's meetings scheduled for this review, each with its latest date. */
   List<Planned> meetingsOf(String body) {
     Map<String, Planned> last = new HashMap<>();
     byStep.values().stream()

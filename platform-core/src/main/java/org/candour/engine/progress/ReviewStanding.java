@@ -12,16 +12,16 @@ import org.candour.rule.Reason;
 import org.candour.time.When;
 
 /**
- * How one review stands.
+ * The status of one review.
  *
- * @param version the framework version it goes by
- * @param opened the receipt of its referral
- * @param tests each test with its answer, limb by limb; none of them decides
- * @param offers what may be done next, and what is refused and why
- * @param closed what ended it for good; empty while more may be done in it
- * @param ended the same, or the last of its steps once none is left. What opens another then opens
- *     the review again
- * @param prohibited what may not be done in it in such a case
+ * @param version the framework version that it uses
+ * @param opened when its referral was received
+ * @param tests each criteria test with its detailed result; they are advisory only
+ * @param offers the available actions, with any reasons that block them
+ * @param closed the outcome that ended it permanently; empty while more can be done
+ * @param ended the same, or its last step once none is outstanding; in that case the review reopens
+ *     if another step opens
+ * @param prohibited what may not be done in it, given the case's facts
  */
 public record ReviewStanding(
     String review,
@@ -47,7 +47,7 @@ public record ReviewStanding(
         review, type, version, opened, agency, tests, steps, its, closed, ended, prohibited);
   }
 
-  /** The same, saying where there is nobody left to do what is due. */
+  /** Returns a copy that notes deadlines whose responsible role is vacant. */
   public ReviewStanding owedBy(Responsible responsible) {
     return with(
         steps.stream()
@@ -55,7 +55,7 @@ public record ReviewStanding(
             .toList());
   }
 
-  /** The same where nothing is asked for any more, for this reason. */
+  /** Returns a copy in which no step is required any longer, for this reason. */
   ReviewStanding owedNothing(Reason why) {
     return with(steps.stream()
             .map(
@@ -68,7 +68,7 @@ public record ReviewStanding(
         .offering(List.of());
   }
 
-  /** The same with what the disagreements of the case keep from being done in it. */
+  /** Returns a copy with the blocks from the case's disagreements applied. */
   public ReviewStanding blockedBy(Blocks blocks) {
     if (blocks.none()) {
       return this;
@@ -135,17 +135,16 @@ public record ReviewStanding(
         prohibited);
   }
 
-  /** The standing of one step. */
   public Optional<StepStanding> step(String id) {
     return steps.stream().filter(s -> s.step().id().equals(id)).findFirst();
   }
 
-  /** Every due of every step. */
+  /** Returns the deadlines of all steps. */
   public List<Due> due() {
     return steps.stream().flatMap(s -> s.due().stream()).toList();
   }
 
-  /** A test of the review type and what it comes to. */
+  /** A criteria test of the review type, with its result. */
   public record TestReport(CriteriaTest test, Finding finding) {}
 
   public static List<TestReport> tests(ReviewType type, Facts facts) {

@@ -12,7 +12,10 @@ import org.candour.time.Reckoning;
 import org.candour.time.Recurrence;
 import org.candour.time.When;
 
-/** A duty that comes round: the times that were missed, and the one that is due now or next. */
+/**
+ * Calculates the deadlines of a recurring duty: the missed occurrences, and the current or next
+ * one.
+ */
 record Rounds(
     ReviewRecord review, Clock clock, Function<String, StepStanding> steps, Instant about) {
 
@@ -42,7 +45,7 @@ record Rounds(
     return all;
   }
 
-  /** What ended it also ends the times it could be missed. */
+  /** No occurrences are missed after the step that ends the recurrence. */
   private When today(Shape.Again again) {
     return again.until().flatMap(id -> steps.apply(id).met()).orElse(new At(about));
   }

@@ -9,7 +9,10 @@ import org.candour.pathway.Step;
 import org.candour.time.Reckoning;
 import org.candour.time.WorkingCalendar;
 
-/** By when the rung that a disagreement lies with has to settle it, or let it go up. */
+/**
+ * Calculates the deadline by which a disagreement's current escalation level must settle or
+ * escalate it.
+ */
 record RungDues(ReviewRecord review, Facts facts, WorkingCalendar calendar, Instant about) {
 
   Optional<Due> of(StepStanding standing) {

@@ -26,8 +26,8 @@ import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Reads how each step of one review stands. Steps refer to each other, so each is read once, when
- * first asked for.
+ * Derives the status of each step of one review. Steps refer to each other, so each is computed on
+ * first use and memoised.
  */
 public final class StepReader {
   private final ReviewType type;
@@ -37,10 +37,10 @@ public final class StepReader {
   private final CaseRecord record;
   private final Prohibitions prohibitions;
 
-  /** What ended it from outside; empty: its own steps alone do. */
+  /** An ending imposed from outside; empty if only the review's own steps can end it. */
   private final Optional<Closed> ended;
 
-  /** The steps that may end the review. */
+  /** The steps that can end the review. */
   private final List<Step> enders;
 
   private final Dues dues;
@@ -80,8 +80,8 @@ public final class StepReader {
   }
 
   /**
-   * What is due is reckoned last, when every step has been read: a clock may count from a step that
-   * itself comes after the one it belongs to, such as an answer that sends a decision back.
+   * Returns the status of every step. Deadlines are calculated last, once all steps have been read,
+   * because a limit may count from a later step, such as an endorsement that sends a decision back.
    */
   public List<StepStanding> all() {
     List<StepStanding> states = withoutRounds(type.steps().stream().map(s -> of(s.id())).toList());
@@ -89,8 +89,8 @@ public final class StepReader {
   }
 
   /**
-   * What comes round for as long as there is a review does so no more once everything else in it is
-   * done. What comes round with the case itself goes on.
+   * Stops a review's open-ended recurring duties once all its other steps are done. Recurring
+   * duties of the case itself continue.
    */
   private List<StepStanding> withoutRounds(List<StepStanding> all) {
     boolean over =
@@ -104,7 +104,7 @@ public final class StepReader {
         : all;
   }
 
-  /** Whether no step can end it any more. */
+  /** Returns whether the duty recurs and no remaining step can end it. */
   private boolean comesRoundForEver(Step step) {
     return step instanceof Step.Obligation duty
         && duty.again()
@@ -116,14 +116,14 @@ public final class StepReader {
     return review.planned(standing.step().id()).map(ReviewRecord.Planned::on);
   }
 
-  /** What is due of a step, when every step it may count from can be read. */
+  /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<Due> dueOf(StepStanding standing) {
     return dues.of(standing);
   }
 
   /**
-   * Where a step is, without what is due. A step that is read while it is being read waits for
-   * itself: the checker refuses such a framework.
+   * Returns a step's status without deadlines. A step in a dependency cycle waits for itself;
+   * framework validation rejects such cycles.
    */
   StepStanding of(String id) {
     StepStanding known = read.get(id);
@@ -136,7 +136,7 @@ public final class StepReader {
     return known;
   }
 
-  /** What ended the review, when it has ended. */
+  /** Returns what ended the review, if it has ended. */
   public Optional<Closed> closed() {
     return ended.or(() -> enders.stream().flatMap(step -> ends(step).stream()).findFirst());
   }
@@ -160,7 +160,7 @@ public final class StepReader {
         : step.rule();
   }
 
-  /** What has not been done when the review ends is no longer asked for. */
+  /** Steps still outstanding when the review ends are no longer required. */
   private StepStanding stand(Step step) {
     StepStanding standing = whileOpen(step);
     return standing.isDone()
@@ -193,8 +193,8 @@ public final class StepReader {
   }
 
   /**
-   * Whoever has answered an earlier step so is asked at once. Until all have answered that one, it
-   * may be for others too.
+   * An agency is asked as soon as it gives the qualifying answer to an earlier step. More may be
+   * added until all have answered that step.
    */
   private StepStanding forWhoAnswered(Step.Obligation duty) {
     List<StepStanding> missing =
@@ -211,7 +211,7 @@ public final class StepReader {
         : StepStanding.bare(duty, State.NOT_ASKED, List.of());
   }
 
-  /** What comes round is open until the step that ends it is met. */
+  /** A recurring duty stays open until the step that ends it is met. */
   private StepStanding comingRound(Step.Obligation duty, Shape.Again again) {
     boolean over = again.until().map(id -> of(id).state() == State.MET).orElse(false);
     return over
@@ -228,7 +228,10 @@ public final class StepReader {
         : duties.recorded((Step.Obligation) step);
   }
 
-  /** A step that nobody has done: whether it is asked for, and what it waits for. */
+  /**
+   * Evaluates the guard of a step that has not been done: whether it is required, and what it is
+   * waiting for.
+   */
   private StepStanding guarded(Step step) {
     List<Reason> forbidden = prohibitions.against(step, Optional.empty());
     if (!forbidden.isEmpty()) {
@@ -255,7 +258,7 @@ public final class StepReader {
     return StepStanding.bare(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
   }
 
-  /** On the facts of the case, and on what the steps came to that it asks about. */
+  /** Evaluates a criterion against the case's facts and the outcomes of the steps it refers to. */
   private Finding judge(Criterion criterion) {
     Map<String, Value> came = new HashMap<>();
     criterion
@@ -300,7 +303,10 @@ public final class StepReader {
         .toMend("Record what is known about it in the facts of the case.");
   }
 
-  /** That one of these comes first; when there is one, that this does. */
+  /**
+   * Builds the refusal saying that this prerequisite, or one of these alternatives, must be
+   * completed first.
+   */
   public static Reason comesFirst(Step step, List<StepStanding> any) {
     StepStanding first = any.get(0);
     String names =
@@ -310,7 +316,7 @@ public final class StepReader {
             + " comes first, and "
             + (any.size() == 1 ? words(first.state()) : "none of them has been recorded")
             + ".";
-    // a rule that is kept weakly still says what comes first: going past that takes a reason
+    // Even a weakly enforced rule fixes the order, so skipping ahead requires a reason.
     boolean weak = step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0;
     Rule rule = weak ? step.rule().at(Enforcement.REFUSE_UNLESS_REASON) : step.rule();
     return Reason.of(rule, says).toMend("Record " + names + " first.");

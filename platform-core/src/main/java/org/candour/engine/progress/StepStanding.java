@@ -15,17 +15,17 @@ import org.candour.rule.Reason;
 import org.candour.time.When;
 
 /**
- * How one step stands.
+ * The status of one step.
  *
- * @param waitsFor why it cannot begin yet; empty unless it waits
- * @param outcome the option, outcome or answer it came to, by id
- * @param place the entry that met it
+ * @param waitsFor the reasons why it cannot start yet; empty unless it is waiting
+ * @param outcome the id of its option, outcome or answer
+ * @param place the sequence number of the entry that met it
  * @param met when it was met
- * @param planned the day it is planned for, as last set
- * @param byAgency where each involved agency owes an answer: what each gave, empty where that is
- *     withheld; an agency not in it still owes
- * @param ladder where a disagreement on it is, or where it was settled; empty when there is none
- * @param answering how an endorsement has been answered so far
+ * @param planned its latest planned date
+ * @param byAgency each agency's answer if agencies answer individually, as an empty string if
+ *     withheld; a missing agency still owes one
+ * @param ladder the level that a disagreement has reached or was settled at; empty if there is none
+ * @param answering the endorsement history
  */
 public record StepStanding(
     Step step,
@@ -46,7 +46,7 @@ public record StepStanding(
     byAgency = Map.copyOf(byAgency);
   }
 
-  /** A step that nobody has done. */
+  /** Creates the status of a step that has not been done. */
   static StepStanding bare(Step step, State state, List<Reason> waits) {
     return new StepStanding(
         step,
@@ -63,7 +63,7 @@ public record StepStanding(
         Answering.none());
   }
 
-  /** A decision on which those who decide disagree. */
+  /** Creates the status of a decision in disagreement. */
   static StepStanding withLadder(Step step, Optional<OnLadder> ladder) {
     return new StepStanding(
         step,
@@ -80,7 +80,7 @@ public record StepStanding(
         Answering.none());
   }
 
-  /** A step that an entry met, with the outcome by id and by name. */
+  /** Creates the status of a step met by an entry, with the outcome's id and label. */
   static StepStanding met(Step step, KnownEntry by, String outcome, String label) {
     return new StepStanding(
         step,
@@ -97,7 +97,7 @@ public record StepStanding(
         Answering.none());
   }
 
-  /** A step that nobody answered in time. */
+  /** Creates the status of a step with a deemed answer. */
   static StepStanding silent(Step step, DeemedAnswer silent, String label, int sentBack) {
     return new StepStanding(
         step,
@@ -130,7 +130,7 @@ public record StepStanding(
         new Answering(sentBack, answering.silence()));
   }
 
-  /** The same decision where the answer of an endorser has taken its place. */
+  /** Returns a copy in which an endorser's answer has replaced the decision. */
   StepStanding replaced(String option, String label, When since) {
     return new StepStanding(
         step,
@@ -148,32 +148,32 @@ public record StepStanding(
   }
 
   /**
-   * Since when it is as it stands: what follows counts from then. A decision itself was in time
-   * when it was first made.
+   * Returns when the current outcome took effect, which is what later deadlines count from. The
+   * decision's own lateness depends on when it was first made.
    */
   Optional<When> since() {
     return answering.instead().or(() -> met);
   }
 
-  /** Whether nothing is to be done about it: it has been done, or is not asked for. */
+  /** Returns whether the step is met or not required. */
   public boolean isDone() {
     return state == State.MET || state == State.NOT_ASKED;
   }
 
-  /** By when the rung that has it has to settle it, when the rung has a limit. */
+  /** Returns the current escalation level's deadline, if it has a limit. */
   public Optional<Due> rungDue() {
     return ladder.flatMap(
         at -> due.stream().filter(d -> d.anchorPlace() == at.place()).findFirst());
   }
 
-  /** Where a disagreement on it is, or the rung by whose settlement it stands. */
+  /** Returns the level that a disagreement has reached or was settled at. */
   public Optional<OnLadder> onRung() {
     return ladder;
   }
 
   /**
-   * Who takes it as it stands: the rung that a disagreement on it has come to or that settled it,
-   * else whoever's it is. Nobody while it is not known who sits on that rung.
+   * Returns who currently takes the step: the escalation level that holds or settled a
+   * disagreement, otherwise its owner. Empty if that level's owner is unknown.
    */
   public Optional<Owner> takenBy(Facts facts) {
     return state == State.WITH_LADDER || ladder.isPresent()
@@ -197,7 +197,7 @@ public record StepStanding(
         answering);
   }
 
-  /** The same with more that it has to wait for. */
+  /** Returns a copy with further reasons to wait. */
   StepStanding waitingFor(List<Reason> more) {
     if (more.isEmpty()) {
       return this;
@@ -284,10 +284,10 @@ public record StepStanding(
   }
 
   /**
-   * The same without what was answered, but for these agencies' own answers: that there is an
-   * answer stays.
+   * Returns a copy with the answers of other agencies redacted. The fact that they answered remains
+   * visible.
    *
-   * @param whole whether what the step came to is withheld too
+   * @param whole whether to redact the step's outcome too
    */
   public StepStanding withholding(Set<String> own, boolean whole) {
     Map<String, String> left = new HashMap<>(byAgency);
@@ -307,33 +307,33 @@ public record StepStanding(
         answering);
   }
 
-  /** The same with only what one agency owes, where each involved agency owes for itself. */
+  /** Returns a copy with only one agency's deadlines, for a step that agencies owe individually. */
   public StepStanding owedBy(Optional<String> agency) {
     return agency
         .map(a -> having(due.stream().filter(d -> d.owes().equals("agency:" + a)).toList()))
         .orElse(this);
   }
 
-  /** The agencies that are asked in it or have answered, by id. */
+  /** Returns the ids of the agencies that are asked or have answered. */
   public Set<String> agencies() {
     Set<String> agencies = new TreeSet<>(byAgency().keySet());
     due.stream().flatMap(deadline -> deadline.agency().stream()).forEach(agencies::add);
     return agencies;
   }
 
-  /** Where a step is. */
+  /** The state of a step. */
   public enum State {
-    /** Something else comes first. */
+    /** Waiting for a prerequisite. */
     WAITS,
-    /** It can be done now. */
+    /** Can be done now. */
     OPEN,
-    /** It has been done. */
+    /** Completed. */
     MET,
-    /** It is not asked for in this case. */
+    /** Not required in this case. */
     NOT_ASKED,
-    /** It was decided, and an endorser sent it back to be answered. */
+    /** Decided, then sent back by an endorser. */
     RETURNED,
-    /** Those who decide disagree: it is with the ladder. */
+    /** In disagreement, and on the escalation path. */
     WITH_LADDER
   }
 }

@@ -11,8 +11,8 @@ import org.candour.pathway.Guard.After;
 import org.candour.pathway.Step;
 
 /**
- * The ways to each step of one review, by what it comes after: {@link org.candour.pathway.Guard}
- * says how they are read. Each is read once.
+ * Evaluates the prerequisites of each step in one review, as defined by {@link
+ * org.candour.pathway.Guard}. Results are memoised.
  */
 public final class Ways {
   private final Function<String, StepStanding> standing;
@@ -23,14 +23,14 @@ public final class Ways {
   }
 
   /**
-   * The way to one step.
+   * The state of one step's prerequisites.
    *
-   * @param closed whether the step falls away
-   * @param first the steps that still come first; of several together any one is enough
+   * @param closed whether the step no longer applies
+   * @param first the outstanding prerequisites; any one step in an inner list satisfies that list
    */
   public record Way(boolean closed, List<List<StepStanding>> first) {}
 
-  /** A step that leads back to itself adds nothing to its own way. */
+  /** Evaluates a step's prerequisites. A cycle back to the step adds none. */
   public Way to(Step step) {
     Way known = read.get(step.id());
     if (known == null) {
@@ -62,14 +62,17 @@ public final class Ways {
     return new Way(closed, first.size() < 2 ? first : distinct(first));
   }
 
-  /** By their ids: to compare the steps themselves every word about them would be read. */
+  /** Compares by id, because comparing whole steps would compare all their text. */
   private static List<List<StepStanding>> distinct(List<List<StepStanding>> first) {
     Map<List<String>, List<StepStanding>> byIds = new LinkedHashMap<>();
     first.forEach(any -> byIds.putIfAbsent(any.stream().map(s -> s.step().id()).toList(), any));
     return List.copyOf(byIds.values());
   }
 
-  /** Whichever of these comes first; one that is not for this case is no way at all. */
+  /**
+   * Evaluates alternatives, of which any one is enough. An alternative that is not required in this
+   * case does not count.
+   */
   private Way either(List<After> any) {
     List<Way> open =
         any.stream()
@@ -103,7 +106,9 @@ public final class Ways {
     return new Way(other, List.of());
   }
 
-  /** A step that is not for this case is passed over: its own ways are the ways through it. */
+  /**
+   * A step that is not required in this case is skipped, and its own prerequisites apply instead.
+   */
   private Way passing(StepStanding step) {
     Way way = to(step.step());
     return way.closed() ? new Way(true, List.of()) : way;

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list that is worked out when it is first read. Most assessments are made to judge an entry or
- * to derive rows, and are shown to nobody. What it is worked out of must not change.
+ * A list computed on first access. Most assessments are made for validation or projections and are
+ * never displayed. The supplier's inputs must be immutable.
  */
 public final class WhenRead<T> extends AbstractList<T> implements RandomAccess {
   private final Supplier<List<T>> how;
@@ -18,7 +18,7 @@ public final class WhenRead<T> extends AbstractList<T> implements RandomAccess {
     this.how = how;
   }
 
-  /** A list that does not change, without working it out for that. */
+  /** Returns an immutable list, without forcing a lazy one to be computed. */
   public static <T> List<T> orCopy(List<T> list) {
     return list instanceof WhenRead ? list : List.copyOf(list);
   }

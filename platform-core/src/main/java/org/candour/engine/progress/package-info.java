@@ -1,6 +1,6 @@
 /**
- * How far a case has come: its reviews and steps, what is due of whom by when, and what may be done
- * next.
+ * The progress of a case: the status of its reviews and steps, its deadlines and their owners, and
+ * the available actions.
  */
 @NullMarked
 package org.candour.engine.progress;

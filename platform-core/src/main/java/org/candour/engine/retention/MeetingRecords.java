@@ -25,11 +25,11 @@ import org.candour.journal.Happening.MinutesAnswered;
 import org.candour.journal.Happening.MinutesSent;
 import org.candour.journal.Happening.OfRecord;
 
-/** The journal of a body, meeting by meeting, as far as it matters to keeping them. */
+/** Groups a body's journal by meeting, for retention. */
 public final class MeetingRecords {
   private MeetingRecords() {}
 
-  /** The entries of each meeting, in order; with those that correct or erase something of it. */
+  /** Returns each meeting's entries in order, including corrections and erasures of them. */
   public static Map<String, List<Entry>> in(List<Entry> journal) {
     Map<String, List<Entry>> all = new LinkedHashMap<>();
     Map<Long, String> byPlace = new HashMap<>();
@@ -45,7 +45,7 @@ public final class MeetingRecords {
     return all;
   }
 
-  /** The items of a meeting, by which the notes of its minutes about cases go. */
+  /** Returns a meeting's item ids, which are the keys of its minutes' notes about cases. */
   public static Set<String> items(List<Entry> entries) {
     return entries.stream()
         .flatMap(e -> e.what() instanceof ItemListed it ? Stream.of(it.item()) : Stream.empty())

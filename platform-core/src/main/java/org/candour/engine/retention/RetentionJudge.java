@@ -28,10 +28,15 @@ import org.candour.pathway.Retention;
 import org.candour.rule.Reason;
 import org.candour.time.Civil;
 
-/** Hears holds, and the erasure of a record that is past its time. Both are the business unit's. */
+/**
+ * Validates holds, and the erasure of an expired record. Both are reserved for the business unit.
+ */
 public record RetentionJudge(Authority authority, Proposal proposal, Judgement judgement) {
 
-  /** Why nothing more is done in a case; empty unless it was erased as past its time. */
+  /**
+   * Returns the refusal for acting in a case that has been erased at the end of its retention
+   * period, otherwise empty.
+   */
   public static Optional<Reason> erased(List<KnownEntry> journal) {
     for (KnownEntry known : journal) {
       if (known.what() instanceof RetentionEnded) {
@@ -41,21 +46,21 @@ public record RetentionJudge(Authority authority, Proposal proposal, Judgement j
     return Optional.empty();
   }
 
-  /** The same by the entry that says so. */
+  /** Builds that refusal from the erasure entry. */
   public static Reason erased(Entry ended) {
     String day = Civil.words(ended.stamp().happened().day());
     return Reason.integrity("what", "This case was past its time, and was erased on " + day + ".")
         .toMend("If there is more to review, refer a new case.");
   }
 
-  /** Hears it in a case. */
+  /** Validates the event for a case. */
   public void judge(OfRecord what, List<Entry> journal, Assessment now) {
     if (mayAct()) {
       judge(what, RetentionStanding.of(journal, now, retention()));
     }
   }
 
-  /** Hears it in the journal of a body. */
+  /** Validates the event for a meeting in a body's journal. */
   public void judge(OfRecord what, List<Entry> journal) {
     String meeting = what.meeting().orElse("");
     List<Entry> entries = MeetingRecords.in(journal).get(meeting);
@@ -66,7 +71,7 @@ public record RetentionJudge(Authority authority, Proposal proposal, Judgement j
     }
   }
 
-  /** Hears it in the journal of a partnership. */
+  /** Validates the event for a person in a partnership's journal. */
   public void judge(OfRecord what, Function<Retention, Optional<RetentionStanding>> ofPerson) {
     if (mayAct()) {
       ofPerson
@@ -123,17 +128,20 @@ public record RetentionJudge(Authority authority, Proposal proposal, Judgement j
     }
   }
 
-  /** A hold on a case keeps each single answer of it too. */
+  /** Returns the refusal if a case is on hold. A hold protects its individual answers too. */
   public static Optional<Reason> heldInCase(List<Entry> journal) {
     return RetentionStanding.hold(journal).map(RetentionJudge::held);
   }
 
-  /** The same of the meetings that these values are of. */
+  /** Returns a refusal for each meeting on hold that these values belong to. */
   public static List<Reason> heldInBody(ValuesErased what, List<Entry> journal) {
     return heldAmong(what, MeetingRecords.in(journal).values());
   }
 
-  /** The same of any records of one journal, each by its entries. */
+  /**
+   * Returns a refusal for each record on hold that these values belong to. Each record is given as
+   * its entries.
+   */
   public static List<Reason> heldAmong(ValuesErased what, Collection<List<Entry>> records) {
     Set<Long> places = what.erased().stream().map(Erasure::place).collect(Collectors.toSet());
     return records.stream()

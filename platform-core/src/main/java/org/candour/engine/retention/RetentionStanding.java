@@ -30,16 +30,17 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 
 /**
- * How it stands with keeping one record: a case, a meeting or a person.
+ * The retention status of a case, meeting or person.
  *
- * @param meeting empty but for a meeting
- * @param person empty but for a person
- * @param ended the day from which its time is counted; empty while a case goes on, or somebody
- *     holds something without an end
- * @param keptFor by the version in force today, whichever the record began under; empty: not set
- * @param hold the entry of the hold that stands
- * @param erased the day on which it was erased, where nothing personal was written in it since
- * @param personal what is personal in it and not erased
+ * @param meeting the meeting id, if the record is a meeting
+ * @param person the person id, if the record is a person
+ * @param ended the start of the retention period; empty while a case is open or a person has an
+ *     open-ended role
+ * @param keptFor the period in the version in force today, whichever version the record started
+ *     under; empty if not set
+ * @param hold the entry of the active hold
+ * @param erased the date of erasure, unless personal data has been added since
+ * @param personal the personal values not yet erased
  */
 public record RetentionStanding(
     Optional<String> meeting,
@@ -54,7 +55,7 @@ public record RetentionStanding(
     personal = List.copyOf(personal);
   }
 
-  /** Of a case. */
+  /** Returns the status of a case. */
   public static RetentionStanding of(List<Entry> journal, Assessment now, Retention retention) {
     List<String> types =
         now.mistake().isPresent()
@@ -91,7 +92,7 @@ public record RetentionStanding(
         value -> MeetingRecords.casesOf(value, entries).isEmpty());
   }
 
-  /** Of a person, by their entries in the journal of the partnership. */
+  /** Returns the status of a person, from their entries in the partnership's journal. */
   public static RetentionStanding of(
       PersonId person, Optional<LocalDate> lastDay, List<Entry> entries, Retention retention) {
     return of(
@@ -119,7 +120,7 @@ public record RetentionStanding(
     return new RetentionStanding(meeting, person, ended, keptFor, hold(entries), erased, personal);
   }
 
-  /** What is personal in an entry and not erased. */
+  /** Returns an entry's personal values that have not been erased. */
   public static List<Erasure> personal(Entry entry) {
     List<Erasure> all = new ArrayList<>();
     new TreeMap<>(entry.what().answers())
@@ -132,7 +133,7 @@ public record RetentionStanding(
     return all;
   }
 
-  /** The earlier entry that this corrects, or of which it erases something. */
+  /** Returns the sequence number of the earlier entry that an event corrects or erases from. */
   public static Optional<Long> about(Happening what) {
     if (what instanceof ValuesErased it) {
       return it.erased().stream().findFirst().map(Erasure::place);
@@ -145,7 +146,7 @@ public record RetentionStanding(
     return entries.stream().filter(entry -> entry.what() instanceof RetentionEnded).findFirst();
   }
 
-  /** The hold that stands among the entries of one record. */
+  /** Returns the active hold among one record's entries. */
   public static Optional<Entry> hold(List<Entry> entries) {
     return entries.stream()
         .filter(entry -> entry.what() instanceof HoldPlaced || entry.what() instanceof HoldLifted)
@@ -172,17 +173,17 @@ public record RetentionStanding(
         .max(Comparator.naturalOrder());
   }
 
-  /** The last day on which it is kept. */
+  /** Returns the last day of the retention period. */
   public Optional<LocalDate> until() {
     return ended.flatMap(day -> keptFor.map(its -> its.from(day)));
   }
 
-  /** Whether its time has passed, and it is still there. */
+  /** Returns whether the record has expired and has not been erased. */
   public boolean isPast(LocalDate today) {
     return erased.isEmpty() && until().filter(today::isAfter).isPresent();
   }
 
-  /** How its last day is counted, or why it has none. */
+  /** Explains how the last day is calculated, or why there is none. */
   public String counted() {
     if (keptFor.isEmpty()) {
       return "How long it is kept is not set by this framework";
@@ -197,7 +198,7 @@ public record RetentionStanding(
         + ended.map(day -> from + Civil.words(day)).orElse(" after the case ends");
   }
 
-  /** What its time says against erasing it today. */
+  /** Returns the reason why the retention period prevents erasure today, if it does. */
   public Optional<Reason> tooEarly(LocalDate today) {
     if (erased.isPresent()) {
       return erased.map(day -> refusal("It was erased on " + Civil.words(day) + "."));
@@ -218,7 +219,10 @@ public record RetentionStanding(
     return isPast(today) ? Optional.empty() : Optional.of(reason.restingOn(keptFor.get().rule()));
   }
 
-  /** It cannot be undone, so no level of a rule and no reason lets it through. */
+  /**
+   * Erasure is irreversible, so this refusal cannot be overridden by an enforcement level or a
+   * stated reason.
+   */
   static Reason refusal(String says) {
     return Reason.integrity("record", says);
   }

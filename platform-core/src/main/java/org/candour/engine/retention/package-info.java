@@ -1,6 +1,6 @@
 /**
- * How long a case or a meeting is kept, holds, and who may erase it when. Imports progress and
- * ruling.
+ * Retention in the engine: how long records are retained, holds, and who may erase them and when.
+ * Depends on case progress and validation results.
  */
 @NullMarked
 package org.candour.engine.retention;

@@ -7,15 +7,15 @@ import org.candour.rule.Rule;
 import org.candour.tenancy.PersonId;
 
 /**
- * On what standing something is proposed: as an act or a report, with what reason, by whoever holds
- * what. It decides which rules give way.
+ * The circumstances of a proposal that decide which rules can be overridden: act or report, the
+ * stated reason and the caller's posts.
  *
- * @param posts the posts they hold at this moment
- * @param tells whether it is the business unit's report of what others did
+ * @param posts the caller's current posts
+ * @param tells whether the business unit is reporting what others did
  */
 public record Asking(Basis basis, Optional<String> why, Set<String> posts, boolean tells) {
 
-  /** By whoever makes this proposal. */
+  /** Creates the context of a proposal's caller. */
   public static Asking of(Proposal proposal, Authority authority) {
     PersonId person = proposal.by().person();
     return new Asking(
@@ -25,12 +25,15 @@ public record Asking(Basis basis, Optional<String> why, Set<String> posts, boole
         proposal.basis() == Basis.REPORT && authority.runs(person));
   }
 
-  /** By nobody in particular, for whom no rule gives way that is for some to set aside. */
+  /** Creates a context with no posts, which cannot override rules reserved for particular posts. */
   public static Asking ofNobody(Optional<String> why) {
     return new Asking(Basis.ACT, why, Set.of(), false);
   }
 
-  /** The same as an act, so that no rule is broken by a report; what it tells it still tells. */
+  /**
+   * Returns a copy treated as an act, so that a breach is refused rather than recorded. It still
+   * counts as the business unit's report.
+   */
   public Asking asAct() {
     return new Asking(Basis.ACT, why, posts, tells);
   }
@@ -40,8 +43,8 @@ public record Asking(Basis basis, Optional<String> why, Set<String> posts, boole
   }
 
   /**
-   * Whether a reason of theirs lets them past the rule. The business unit may report that whoever
-   * may go past it did: who that was belongs into the reason.
+   * Returns whether the caller may override the rule by giving a reason. The business unit may
+   * report that an authorised person did so, and should name them in the reason.
    */
   boolean mayGoPast(Rule rule) {
     return rule.setAside().map(by -> by.by(posts) || tells).orElse(true);

@@ -25,29 +25,28 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Who runs a partnership and who scrutinises it at a moment. That goes by the version in force then
- * and by what people hold then, whatever day is said and whatever version a review began under.
+ * Who is in a partnership's business unit and who scrutinises it at an instant. This depends on the
+ * version and appointments in force at that instant, not on an event's date or a review's version.
  *
- * @param framework the version in force; without one nobody runs or scrutinises anything
- * @param held who holds what at that moment
+ * @param framework the version in force; without one there is no business unit or scrutineer
+ * @param held the appointments at that instant
  */
 public record Authority(Optional<Framework> framework, Appointments held, LocalDate day) {
 
-  /** At this moment, of all versions and of who holds what for all dates. */
+  /** Selects the version and appointments in force at an instant. */
   public static Authority at(Instant moment, History frameworks, Appointments appointments) {
     LocalDate day = Civil.dayOf(moment);
     return new Authority(frameworks.on(day), appointments.at(moment), day);
   }
 
-  /** Whether this person holds a post of the business unit, which records for others. */
+  /** Returns whether the person is in the business unit, which records on behalf of others. */
   public boolean runs(PersonId person) {
     return postsOf(person).stream().anyMatch(running()::contains);
   }
 
   /**
-   * Whether an entry is the word of somebody who did not run the partnership then, said by
-   * themself: an answer to a decision, a decision of their own, how they settled a disagreement.
-   * Only they correct it.
+   * Returns whether an entry is a personal statement by an author outside the business unit, such
+   * as an endorsement, an individual decision or a settlement. Only its author may correct it.
    */
   public static boolean isOwnWord(Entry entry, History frameworks, Appointments appointments) {
     Happening what = entry.what();
@@ -60,34 +59,36 @@ public record Authority(Optional<Framework> framework, Appointments held, LocalD
     return word && !ranThen(entry, frameworks, appointments);
   }
 
-  /** Whether whoever recorded an entry ran the partnership when they did. */
+  /** Returns whether an entry's author was in the business unit when they recorded it. */
   public static boolean ranThen(Entry entry, History frameworks, Appointments appointments) {
     return at(entry.stamp().recorded(), frameworks, appointments).runs(entry.stamp().by().person());
   }
 
-  /** Whether they speak for this agency. Whoever scrutinises speaks for none. */
+  /** Returns whether the person represents this agency. A scrutineer represents none. */
   public boolean speaksFor(PersonId person, String agency) {
     return !scrutinises(person) && held.agenciesOf(person, day).contains(agency);
   }
 
-  /** Whether this person holds a post that scrutinises. */
+  /** Returns whether the person is a scrutineer. */
   public boolean scrutinises(PersonId person) {
     return postsOf(person).stream().anyMatch(scrutinising()::contains);
   }
 
-  /** Everybody who runs it. */
+  /** Returns everyone in the business unit. */
   public Set<PersonId> runners() {
     return running().stream()
         .flatMap(post -> held.holdersOf(post, day).stream())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether whoever holds this runs it. */
+  /** Returns whether this role is a business unit post. */
   public boolean runs(Holding holding) {
     return holding instanceof HoldsPost its && running().contains(its.post());
   }
 
-  /** By which of their posts somebody sees to the whole partnership, by its name; empty: none. */
+  /**
+   * Returns the name of the person's partnership-wide post (business unit or scrutineer), if any.
+   */
   public Optional<String> office(PersonId person) {
     Set<String> theirs = postsOf(person);
     return first(running(), theirs)
@@ -100,8 +101,8 @@ public record Authority(Optional<Framework> framework, Appointments held, LocalD
   }
 
   /**
-   * What the owners of a version need to know to say who acts for them now: its bodies and posts,
-   * but who scrutinises today.
+   * Returns the context for resolving a version's owners to people now: that version's bodies and
+   * posts, but today's scrutineer posts.
    */
   public Owner.Seats seats(Framework version, Facts facts) {
     return version.seats(held, facts).scrutinisedBy(scrutinising());

@@ -7,7 +7,10 @@ import org.candour.journal.Happening.DisagreementSettled;
 import org.candour.journal.Happening.StepDone;
 import org.candour.journal.StepOf;
 
-/** Whether what one entry records without effect was later done in a way that has effect. */
+/**
+ * Checks whether an entry without effect has been superseded by a later, effective entry for the
+ * same step.
+ */
 public record DoneSince(List<KnownEntry> all) {
   public boolean is(KnownEntry before) {
     return all.stream()

@@ -12,20 +12,20 @@ import org.candour.journal.Happening.ValuesErased;
 import org.candour.rule.Reason;
 
 /**
- * Whether personal values may be erased. That is for the business unit, which answers for the
- * partnership's records; it takes a reason, and nothing brings the values back.
+ * Validates the erasure of personal values. It is reserved for the business unit, which is
+ * responsible for the partnership's records. It requires a reason and cannot be undone.
  */
 public final class ErasureJudge {
-  /** The answer in which it is said why. */
+  /** The answer key that holds the reason. */
   static final String REASON = "reason";
 
   private ErasureJudge() {}
 
   /**
-   * Hears an erasure in any journal.
+   * Validates an erasure in any journal.
    *
-   * @param runs whether they hold a post of the business unit
-   * @param journal what the values are to be in
+   * @param runs whether the caller is in the business unit
+   * @param journal the journal that must contain the values
    */
   public static void judge(
       ValuesErased it, boolean runs, Basis basis, List<Entry> journal, Judgement judgement) {
@@ -33,7 +33,8 @@ public final class ErasureJudge {
       judgement.against(
           Reason.authority("Personal values are erased by the business unit.")
               .toMend("Ask the business unit to erase them, and say on what ground."));
-      // what a journal holds is not told to somebody who may not read it
+      // Stop here, so that further errors do not reveal the journal's content to an unauthorised
+      // caller.
       return;
     }
     if (basis == Basis.REPORT) {

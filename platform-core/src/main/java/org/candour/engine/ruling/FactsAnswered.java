@@ -13,13 +13,13 @@ import org.candour.journal.Happening.ReviewOpened;
 import org.candour.journal.Happening.StepDone;
 
 /**
- * The answers of one entry that say a fact of the case: a question with the id of a fact asks for
- * that fact.
+ * Extracts the case facts from an entry's answers. A question with the same id as a fact sets that
+ * fact.
  */
 public final class FactsAnswered {
   private FactsAnswered() {}
 
-  /** By fact id; what does not answer the fact's own question is left out. */
+  /** Returns the facts by id. Answers that are not valid for the fact's own field are left out. */
   public static Map<String, Value> in(Happening what, Framework framework) {
     Map<String, Value> facts = new HashMap<>();
     if (asks(what)) {

@@ -5,8 +5,8 @@ import org.candour.journal.Basis;
 import org.candour.rule.Reason;
 
 /**
- * Whether a thing may be said to have happened then. An act happens now; one known to the day only
- * happens today. What happened earlier is a report, the receipt of a referral among it.
+ * Validates the time of an event. An act happens now, or today if only the date is known. Anything
+ * earlier, including the receipt of a referral, must be a report.
  */
 public final class Hindsight {
   private Hindsight() {}

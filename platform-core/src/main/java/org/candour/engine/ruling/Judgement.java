@@ -14,21 +14,27 @@ import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 import org.candour.rule.SetAside;
 
-/** Collects everything that speaks for or against one happening, then says what follows from it. */
+/**
+ * Collects the violations and flags for one event, then derives the refusals or the verdict from
+ * them.
+ */
 public final class Judgement {
   private final List<Against> against = new ArrayList<>();
   private final List<Mark> marks = new ArrayList<>();
   private final Map<String, Finding> criteria = new HashMap<>();
   private boolean waits;
 
-  /** A reason, and what its mark says: a mark stays in the journal for ever. */
+  /** A violation, with the text of its flag. Flags stay in the journal permanently. */
   private record Against(Reason reason, String asMark) {}
 
   public void against(Reason reason) {
     against(reason, reason.says());
   }
 
-  /** A reason that shows something personal to the person who asks, and a mark that does not. */
+  /**
+   * Adds a violation whose message shows personal data to the caller, with separate flag text that
+   * does not.
+   */
   public void against(Reason reason, String asMark) {
     Against one = new Against(reason, asMark);
     if (!against.contains(one)) {
@@ -48,7 +54,7 @@ public final class Judgement {
     marks.add(new Mark(Mark.Kind.LATE, Optional.of(rule.id().value()), says));
   }
 
-  /** Recorded after the day it is about, which no rule sets a limit to. */
+  /** Flags late recording to which no rule's limit applies. */
   public void late(String says) {
     marks.add(new Mark(Mark.Kind.LATE, Optional.empty(), says));
   }
@@ -57,7 +63,7 @@ public final class Judgement {
     marks.add(new Mark(Mark.Kind.NOTE, rule.map(r -> r.id().value()), says));
   }
 
-  /** It is recorded and has no effect until somebody confirms it. */
+  /** Makes the entry ineffective until it is confirmed. */
   public void waits(String says) {
     waits = true;
     note(Optional.empty(), says);
@@ -68,8 +74,8 @@ public final class Judgement {
   }
 
   /**
-   * What refuses it. A report is refused only for integrity, input or authority: what broke a rule
-   * is recorded, marked.
+   * Returns the violations that refuse the event. A report is refused only on grounds of integrity,
+   * input or authority; a reported breach of a rule is recorded and flagged.
    */
   public List<Reason> refusals(Asking asking) {
     return against.stream()
@@ -79,7 +85,9 @@ public final class Judgement {
         .toList();
   }
 
-  /** How it gives way; to whoever may not go past it, it does not. */
+  /**
+   * Adds how to override the rule, or makes the refusal final if the caller may not override it.
+   */
   private static Reason past(Reason reason, Asking asking) {
     Optional<SetAside> others =
         reason.rule().filter(rule -> !asking.mayGoPast(rule)).flatMap(Rule::setAside);
@@ -100,7 +108,7 @@ public final class Judgement {
     return reason.toMend(reason.remedy().map(r -> r + " " + otherwise).orElse(otherwise));
   }
 
-  /** The verdict to be written, when nothing refuses it. */
+  /** Returns the verdict to store, assuming that nothing refuses the event. */
   public Verdict verdict(Asking asking) {
     List<Mark> all = new ArrayList<>(marks);
     boolean effective = true;
@@ -114,7 +122,7 @@ public final class Judgement {
     return new Verdict(effective && !waits, all, criteria);
   }
 
-  /** That it was set aside by somebody else is what the business unit says, and is marked so. */
+  /** Notes that an override by another person rests on the business unit's report. */
   private static String told(Reason reason, Asking asking) {
     return reason
         .rule()

@@ -14,13 +14,13 @@ import org.candour.journal.Happening.RecordAnswered;
 import org.candour.journal.Mark;
 import org.candour.time.When;
 
-/**
- * An entry with the corrections that later entries made to it. The entry itself stays as it was
- * judged.
- */
+/** An entry with later corrections applied. The stored entry itself remains as it was validated. */
 public record KnownEntry(
     Entry entry, Happening what, When happened, boolean withdrawn, boolean confirmed) {
-  /** The entries recorded up to an instant, in order, each as corrected by then. */
+  /**
+   * Returns the entries recorded up to an instant, in order, each with the corrections made by
+   * then.
+   */
   public static List<KnownEntry> upTo(Instant knownAt, List<Entry> journal) {
     List<KnownEntry> known = new ArrayList<>();
     Map<Long, Integer> at = new HashMap<>();
@@ -48,7 +48,7 @@ public record KnownEntry(
     return known;
   }
 
-  /** The place of the entry that this one confirms, if it does. */
+  /** Returns the sequence number of the entry that this one confirms, if any. */
   private static Optional<Long> confirmedBy(KnownEntry known) {
     return known.what() instanceof RecordAnswered it
             && it.answer() == RecordAnswered.Answer.CONFIRMED
@@ -77,17 +77,20 @@ public record KnownEntry(
     return new KnownEntry(entry, what.answering(answers), happened, withdrawn, confirmed);
   }
 
-  /** Whether it has effect: admitted or a report that complied, and not withdrawn since. */
+  /**
+   * Returns whether the entry has effect and has not been withdrawn. Accepted acts and compliant
+   * reports have effect.
+   */
   public boolean stands() {
     return hasEffect() && !withdrawn;
   }
 
-  /** Whether it had effect when it was recorded, or has it since it was confirmed. */
+  /** Returns whether the entry was effective when recorded, or has been confirmed since. */
   public boolean hasEffect() {
     return entry.effective() || confirmed;
   }
 
-  /** Whether it only waits for somebody to confirm it: nothing speaks against it. */
+  /** Returns whether the entry lacks only a confirmation, and breaches no rule. */
   public boolean waits() {
     return !hasEffect()
         && !withdrawn

@@ -11,10 +11,10 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
-/** What may not be done in a review of a case with these facts. */
+/** Evaluates a review type's prohibitions against the facts of a case. */
 public record Prohibitions(ReviewType type, Facts facts) {
 
-  /** Everything that is forbidden in such a case, also what has no step. */
+  /** Returns every prohibition that applies, including those not tied to a step. */
   public List<Reason> all() {
     return type.prohibits().stream()
         .filter(its -> answer(its) == Answer.YES)
@@ -22,7 +22,7 @@ public record Prohibitions(ReviewType type, Facts facts) {
         .toList();
   }
 
-  /** Why a step is forbidden, or may not come to this. */
+  /** Returns the reasons why a step, or one of its outcomes, is prohibited. */
   public List<Reason> against(Step step, Optional<String> outcome) {
     return on(step, outcome)
         .filter(its -> answer(its) == Answer.YES)
@@ -36,7 +36,7 @@ public record Prohibitions(ReviewType type, Facts facts) {
         .toList();
   }
 
-  /** What must be known before a step may be taken, or come to this. */
+  /** Returns what must be known before a step, or one of its outcomes, is allowed. */
   public List<Reason> notKnown(Step step, Optional<String> outcome) {
     return on(step, outcome)
         .filter(its -> answer(its) == Answer.NOT_KNOWN)

@@ -11,12 +11,12 @@ import org.candour.time.At;
 import org.candour.time.When;
 
 /**
- * What somebody asks to be written.
+ * A request to append events to a journal.
  *
- * @param what one or more happenings, admitted together or not at all
- * @param happened when it happened: now for an act, so an earlier time is refused
- * @param now the instant it is asked
- * @param why the reason given for going against a rule that asks for one
+ * @param what one or more events, accepted together or not at all
+ * @param happened when they occurred; for an act it must be now
+ * @param now the time of the request
+ * @param why the reason given for overriding a rule that requires one
  */
 public record Proposal(
     List<Happening> what, When happened, Instant now, Actor by, Basis basis, Optional<String> why) {
@@ -25,8 +25,8 @@ public record Proposal(
   }
 
   /**
-   * The same, recorded no earlier than the last entry of the journal: recorded never runs back
-   * within a chain. What happens now moves with it.
+   * Returns a copy recorded no earlier than the journal's last entry, so that recording times never
+   * go backwards within a chain. An event time of "now" moves with it.
    */
   public Proposal notBefore(List<Entry> journal) {
     if (journal.isEmpty() || !journal.get(journal.size() - 1).stamp().recorded().isAfter(now)) {

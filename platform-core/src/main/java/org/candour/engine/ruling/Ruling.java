@@ -4,16 +4,19 @@ import java.util.List;
 import org.candour.journal.Entry;
 import org.candour.rule.Reason;
 
-/** The answer to a proposal. A refusal is a value, so that it can be recorded too. */
+/**
+ * The engine's response to a proposal. A refusal is a value rather than an exception, so that it
+ * can be recorded too.
+ */
 public sealed interface Ruling {
-  /** Admitted: these entries, judged, are to be appended as they stand. */
+  /** The proposal is accepted, and these validated entries must be appended unchanged. */
   record Admitted(List<Entry> entries) implements Ruling {
     public Admitted {
       entries = List.copyOf(entries);
     }
   }
 
-  /** Refused, with every reason. Nothing is to be written but the refusal. */
+  /** The proposal is refused, with every reason. Only the refusal may be recorded. */
   record Refused(List<Reason> reasons) implements Ruling {
     public Refused {
       reasons = List.copyOf(reasons);

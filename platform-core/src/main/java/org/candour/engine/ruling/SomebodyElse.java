@@ -13,17 +13,17 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whether whoever takes a step had no part in an earlier one, where the framework wants somebody
- * else for it, or somebody of another agency.
+ * Enforces separation of duties, where the framework requires a step to be taken by a different
+ * person, or a different agency, from an earlier one.
  *
- * @param step what is taken now
+ * @param step the step being taken
  */
 public record SomebodyElse(Step step, Authority authority, Proposal proposal) {
 
   /**
-   * Judges it by the entry of the earlier step.
+   * Validates the step against the earlier step's entry.
    *
-   * @param called the earlier step, in words
+   * @param called a description of who took the earlier step
    */
   public void judge(Guard.Apart apart, Entry earlier, String called, Judgement judgement) {
     if (reported(proposal.basis(), proposal.by().person())
@@ -64,7 +64,10 @@ public record SomebodyElse(Step step, Authority authority, Proposal proposal) {
     return basis == Basis.REPORT && authority.runs(by);
   }
 
-  /** The agency that the earlier step was for, or those that whoever took it speaks for. */
+  /**
+   * Returns the agency that the earlier step was taken for, or else the agencies of the person who
+   * took it.
+   */
   private Set<String> agencies(Entry earlier) {
     if (earlier.what() instanceof ReviewOpened its && !its.agency().isEmpty()) {
       return Set.of(its.agency());
@@ -74,7 +77,7 @@ public record SomebodyElse(Step step, Authority authority, Proposal proposal) {
         : authority.held().agenciesOf(earlier.stamp().by().person(), authority.day());
   }
 
-  /** The entry that stands at a place. */
+  /** Finds the entry with a sequence number. */
   public static Optional<Entry> at(long place, List<Entry> journal) {
     return journal.stream().filter(entry -> entry.place() == place).findFirst();
   }

@@ -8,11 +8,14 @@ import org.candour.journal.Stamp;
 import org.candour.journal.Subject;
 import org.candour.time.WorkingCalendar;
 
-/** Makes an entry out of a judgement: who said it, when, and by which versions it was judged. */
+/**
+ * Builds a journal entry from a validated event, with its author, times and the framework and
+ * calendar versions used.
+ */
 public record Writing(
     Proposal proposal, Asking asking, Framework framework, WorkingCalendar calendar) {
 
-  /** The next entry of a journal. */
+  /** Builds the next entry of a journal. */
   public Entry entry(Subject subject, List<Entry> journal, Happening what, Judgement judgement) {
     Stamp stamp =
         new Stamp(

@@ -1,6 +1,6 @@
 /**
- * What is asked of the engine and what it answers: a proposal, who makes it, and a ruling with its
- * reasons.
+ * The engine's validation inputs and outputs: a proposal, the caller's authority, and a ruling with
+ * its reasons.
  */
 @NullMarked
 package org.candour.engine.ruling;

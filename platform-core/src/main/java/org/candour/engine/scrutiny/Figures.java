@@ -39,10 +39,10 @@ import org.candour.quorum.vote.Ballot;
 import org.candour.rule.Rule;
 import org.candour.time.When;
 
-/** Reckons the figures of each review of a case from its standing and its journal. */
+/** Calculates the figures of each review in a case from its status and journal. */
 public record Figures(CaseFile caseFile, Instant now) {
 
-  /** None of a case that was opened by mistake. */
+  /** Returns the figures of each review; none for a case opened by mistake. */
   public List<ReviewFigures> all() {
     Assessment assessment = new Assessor(caseFile, now, now).assess();
     if (assessment.mistake().isPresent()) {
@@ -100,7 +100,7 @@ public record Figures(CaseFile caseFile, Instant now) {
     return step instanceof Step.Endorsement ? Optional.of(Stage.ENDORSED) : Optional.empty();
   }
 
-  /** The first time counts. What is dated before the referral was reached with it. */
+  /** Uses the earliest time a stage was reached. A date before the referral counts as day 0. */
   private static void reach(
       Map<Stage, Long> days, Stage stage, Optional<When> when, ReviewStanding review) {
     when.map(w -> Math.max(0, ChronoUnit.DAYS.between(review.opened().day(), w.day())))
@@ -125,7 +125,7 @@ public record Figures(CaseFile caseFile, Instant now) {
         count(binding, d -> d.state() == Due.State.OVERDUE));
   }
 
-  /** A decision that broke its body's own quorum rule. */
+  /** Returns whether the entry is a decision that breached its body's quorum rule. */
   private boolean inquorate(Entry entry, ReviewStanding review, Facts facts) {
     Optional<String> rule =
         sitting(entry.what())

@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one review comes to in terms that all partnerships share, whatever each calls its steps: the
- * ground of every comparison. It names no person and no local step.
+ * The figures of one review in the vocabulary shared by all partnerships, which is the basis of
+ * every comparison. They name no person and no local step.
  *
- * @param concept the kind of review in shared terms
- * @param received the day its referral was received
- * @param days calendar days from the referral to each stage that was reached
- * @param decided what its decisions came to, in shared terms
- * @param limits how its binding time limits were kept; aims are left out
- * @param inquorate decisions of a meeting that was not quorate, recorded without effect
- * @param dissents decisions with a vote against them, and disagreements taken up
- * @param overridden entries that went against a rule with a reason
- * @param extensions time limits that were extended
- * @param unanswered decisions that an endorser challenged and nobody has taken again, and
- *     challenges of a scrutineer to the case that nobody has answered
+ * @param concept the review type in the shared vocabulary
+ * @param received the date its referral was received
+ * @param days the calendar days from the referral to each stage reached
+ * @param decided the outcomes of its decisions, in the shared vocabulary
+ * @param limits compliance with its binding time limits, ignoring targets
+ * @param inquorate decisions of inquorate meetings, recorded without effect
+ * @param dissents decisions with a vote against, and disagreements raised
+ * @param overridden entries that overrode a rule with a reason
+ * @param extensions deadline extensions
+ * @param unanswered decisions sent back by an endorser and not yet retaken, plus the case's
+ *     unanswered scrutineer's challenges
  */
 public record ReviewFigures(
     String reference,
@@ -38,24 +38,24 @@ public record ReviewFigures(
     decided = Set.copyOf(decided);
   }
 
-  /** The stages that every kind of review has, by the kind of step that reaches them. */
+  /** The stages common to all review types, defined by the kind of step that reaches them. */
   public enum Stage {
-    /** Somebody recommended what is to be done. */
+    /** A recommendation was made. */
     RECOMMENDED,
-    /** A second person or body answered a decision. */
+    /** A second person or body responded to a decision. */
     ENDORSED,
-    /** It was decided by whoever decides, beyond a recommendation. */
+    /** A decision was taken, as opposed to a recommendation. */
     DECIDED,
     /** The review ended. */
     ENDED
   }
 
   /**
-   * How the time limits of a review were kept.
+   * A review's compliance with its time limits.
    *
-   * @param inTime met in time
-   * @param late met late, or passed without it
-   * @param overdue still open and past
+   * @param inTime the number met on time
+   * @param late the number met late or missed
+   * @param overdue the number still open and overdue
    */
   public record Limits(int inTime, int late, int overdue) {}
 }

@@ -10,33 +10,34 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How a sample of cases is drawn for an audit, so that anybody can draw it again: each case has the
- * number SHA-256 over the seed, a space and its reference, in UTF-8, and the cases with the lowest
- * numbers are the sample. The method is this product's own: no framework says one.
+ * A reproducible method of drawing an audit sample. Each case's number is the SHA-256 hash of the
+ * seed, a space and its reference, in UTF-8, and the cases with the lowest numbers are drawn. The
+ * method is the product's own; no framework defines one.
  *
  * @param seed 1 to {@value #LONGEST_SEED} letters, digits or hyphens
- * @param size how many cases, 1 to {@value #MOST}
+ * @param size the number of cases, from 1 to {@value #MOST}
  */
 public record Sample(String seed, int size) {
-  /** The most cases in one sample: as many as a person can read with care. */
+  /** The maximum sample size, which is as many cases as one person can read carefully. */
   public static final int MOST = 50;
 
-  /** The longest seed. */
+  /** The maximum length of a seed. */
   public static final int LONGEST_SEED = 40;
 
   /**
-   * Whether a text can be a seed. It is part of the record for ever, so it has no room for text.
+   * Returns whether a text is a valid seed. Seeds stay in the audit trail permanently, so free text
+   * is not allowed.
    */
   public static boolean isSeed(String text) {
     return text.matches("[A-Za-z0-9-]{1," + LONGEST_SEED + "}");
   }
 
-  /** The references of the cases that are drawn from these, in the order of the draw. */
+  /** Draws from these references and returns the sample in draw order. */
   public List<String> of(Collection<String> population) {
     return ordered(population).stream().limit(size).toList();
   }
 
-  /** These references in the order in which the seed draws them, each once. */
+  /** Returns the distinct references in the seed's draw order. */
   List<String> ordered(Collection<String> references) {
     return references.stream()
         .distinct()
@@ -44,12 +45,12 @@ public record Sample(String seed, int size) {
         .toList();
   }
 
-  /** The number by which a case is drawn, in hex. */
+  /** Returns the number by which a case is drawn, in hex. */
   public String number(String reference) {
     return sha256(seed + " " + reference);
   }
 
-  /** What tells one population from another, in hex: SHA-256 over its references in order. */
+  /** Returns the fingerprint of a population: the hex SHA-256 hash of its sorted references. */
   public static String hash(Collection<String> population) {
     return sha256(
         population.stream().distinct().sorted().map(r -> r + "\n").collect(Collectors.joining()));

@@ -11,17 +11,17 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Which cases a sample is drawn from: those whose first referral was received on one of these days
+ * The population of a sample: cases whose first referral was received within these dates
  * (Europe/London) and that have a review of this kind.
  *
- * @param concept the kind of review in the terms that partnerships share; empty: any
- * @param to the last day, no earlier than the first
+ * @param concept the review type in the shared vocabulary; empty for any
+ * @param to the last day, not before the first
  */
 public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> concept) {
 
   /**
-   * Whether a case is among them for a person, as it was known at an instant. One that a conflict
-   * of interest closes to the person is not.
+   * Returns whether a case is in the population for a person, as known at an instant. A case in
+   * which they have a conflict of interest is not.
    */
   public boolean holds(CaseFile caseFile, PersonId person, Instant known) {
     CaseFile then = caseFile.only(upTo(caseFile.journal(), known));
@@ -44,7 +44,7 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
     return journal.stream().filter(e -> !e.stamp().recorded().isAfter(known)).toList();
   }
 
-  /** In words, as it goes on after a number: "cases referred from ... to ...". */
+  /** Returns a phrase to follow a number: "cases referred from ... to ...". */
   public String words() {
     return "cases referred from "
         + Civil.words(from)

@@ -1,4 +1,4 @@
-/** Samples of cases for an audit, and figures over many cases. */
+/** Audit sampling, and the review figures used to compare many cases. */
 @NullMarked
 package org.candour.engine.scrutiny;
 

@@ -22,11 +22,12 @@ import org.candour.rule.Rule;
 import org.candour.rule.Sentence;
 
 /**
- * What a body says: it rests on a meeting, on who chaired it, on its quorum and on how the body
- * agrees. A body to which a disagreement has come settles it in the same way, or lets it go up.
+ * Validates a body's decision against its meeting, chair, quorum and voting rule. A body settles or
+ * escalates a disagreement in the same way.
  *
- * @param day when it was taken
- * @param at where the disagreement is that it settles or lets go up; empty: it decides in its turn
+ * @param day the date of the decision
+ * @param at the escalation position of the disagreement being settled or escalated; empty for an
+ *     ordinary decision
  */
 public record BodyDecision(
     Framework framework,
@@ -57,13 +58,15 @@ public record BodyDecision(
     }
   }
 
-  /** Whether the body may let go up at this meeting what it does not settle. */
+  /** Validates that the body may escalate an unsettled disagreement at this meeting. */
   public void letsGo(Sitting sitting) {
     held(sitting, false);
   }
 
   /**
-   * @param carried whether it has to be carried by the body's votes
+   * Validates the meeting.
+   *
+   * @param carried whether the body's vote must carry
    */
   private void held(Sitting sitting, boolean carried) {
     if (!sitting.body().equals(body.body())) {
@@ -86,7 +89,7 @@ public record BodyDecision(
     return decision().flatMap(its -> its.businessIn(facts));
   }
 
-  /** Quorum and votes go by the kind of business it is, so that has to be known. */
+  /** Quorum and voting depend on the kind of business, so it must be known. */
   private Optional<Reason> kindNotKnown() {
     return decision()
         .flatMap(its -> its.businessNotKnown(facts))
@@ -119,7 +122,7 @@ public record BodyDecision(
     return "The disagreement on “" + step.name() + "”";
   }
 
-  /** A body acts at its meetings, however weakly the rule of what it does is kept. */
+  /** A body acts only at its meetings, whatever the enforcement level of the step's rule. */
   private Rule firm() {
     return at.map(its -> its.ladder().rule()).orElse(step.rule()).at(Enforcement.REFUSE);
   }

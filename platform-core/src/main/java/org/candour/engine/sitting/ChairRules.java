@@ -16,11 +16,12 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /**
- * Who chairs one body for one case, with the rule it rests on. Where it is not set, nobody asks.
+ * Who may chair one body for one case, with the underlying rule. If the framework does not set a
+ * chair, nothing is checked.
  */
 public record ChairRules(Constitution constitution, Chair chair) {
 
-  /** For a case with these facts, on this day. */
+  /** Resolves the chair for a case with these facts, on this day. */
   public static ChairRules of(
       Constitution constitution, Sitting sitting, Facts facts, LocalDate day, Register register) {
     Body body = constitution.body();
@@ -31,7 +32,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
     return chair.state() != Chair.State.NOT_SET;
   }
 
-  /** Those taking part in this item who may chair it. */
+  /** Returns the participants in this item who may chair it. */
   public List<PersonId> may(Sitting sitting) {
     return sitting.present().stream()
         .filter(one -> mayChair(one, sitting))
@@ -44,7 +45,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
     return chair.allows(one, sitting.present()) || chair.mayBeChosen(one, sitting.present());
   }
 
-  /** Who chairs, in words; and that it is to be chosen while nobody is there who may. */
+  /** Describes who chairs, adding that the members must choose if no eligible chair is present. */
   public String says(Sitting sitting) {
     return chair.leavesChoice(sitting.present()) && !sitting.present().isEmpty()
         ? chair.says() + " Nobody who may is taking part, so those with a seat choose one of them."
@@ -52,8 +53,8 @@ public record ChairRules(Constitution constitution, Chair chair) {
   }
 
   /**
-   * What the record says where those who were there chose who chairs, by post or seat and never by
-   * name; empty where whoever is to chair did.
+   * Returns the note for the audit trail when the members chose a chair, identified by post or seat
+   * and never by name. Empty if the designated chair presided.
    */
   public Optional<String> chosen(Sitting sitting) {
     return sitting.chairing().stream()
@@ -74,7 +75,10 @@ public record ChairRules(Constitution constitution, Chair chair) {
     return one.shownAs().startsWith("A ") ? Sentence.within(one.shownAs()) : "the " + one.shownAs();
   }
 
-  /** What stands against deciding under the person in the chair; an interest shuts them out. */
+  /**
+   * Returns the reason, if any, why the item cannot be decided under the current chair. A declared
+   * interest disqualifies them.
+   */
   public Optional<Reason> against(Sitting sitting) {
     if (!asked()) {
       return Optional.empty();
@@ -104,7 +108,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
             "Record who is in the chair.");
   }
 
-  /** Where a turn only normally ends, whoever had it stays if a reason is given. */
+  /** If a term only normally ends, its holder may stay on when a reason is given. */
   private Reason stays() {
     Reason reason =
         reason(

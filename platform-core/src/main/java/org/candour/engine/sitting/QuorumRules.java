@@ -10,15 +10,15 @@ import org.candour.rule.Enforcement;
 import org.candour.rule.Reason;
 
 /**
- * The quorum of one body, with the rule it rests on. With nobody there nothing is decided, whatever
- * the quorum and however weakly its rule is kept.
+ * Evaluates one body's quorum under its rule. Nothing can be decided with no members present,
+ * whatever the quorum or the rule's enforcement level.
  */
 public record QuorumRules(Constitution constitution) {
 
-  /** A verdict and, as a reason, what stands against deciding. */
+  /** The quorum verdict, with the refusal to use if the meeting is inquorate. */
   public record Judged(QuorumVerdict verdict, Reason reason) {}
 
-  /** The seats that exist for a case go by its facts. */
+  /** Evaluates the quorum. Which seats apply depends on the case's facts. */
   public Judged judge(Sitting sitting, Facts facts) {
     Filled filled = Filled.of(constitution.body().seatsFor(facts), sitting.filled());
     QuorumVerdict quorum = constitution.quorum().judge(sitting.present(), filled);

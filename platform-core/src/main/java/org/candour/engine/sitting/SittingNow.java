@@ -5,11 +5,11 @@ import org.candour.engine.ruling.KnownEntry;
 import org.candour.journal.Happening.AttendanceCorrected;
 import org.candour.journal.Sitting;
 
-/** A meeting on which an entry rests, as it is known now: who was there may have been corrected. */
+/** Applies later attendance corrections to the meeting that an entry relies on. */
 public final class SittingNow {
   private SittingNow() {}
 
-  /** With the votes as they were cast. */
+  /** Returns the corrected sitting, with the votes as originally cast. */
   public static Sitting of(KnownEntry entry, Sitting rests, List<KnownEntry> known) {
     return known.stream()
         .filter(k -> k.place() > entry.place() && k.stands())

@@ -1,4 +1,4 @@
-/** What a body decides at a meeting: who was there, who may chair, and whether it carried. */
+/** Validation of a body's decision at a meeting: attendance, quorum, the chair and the vote. */
 @NullMarked
 package org.candour.engine.sitting;
 

@@ -4,11 +4,11 @@ import java.util.List;
 import org.candour.rule.Reason;
 
 /**
- * What another version would change for a case that is running.
+ * The result of a dry run on one open case.
  *
- * @param there whether the case goes by it already, or nothing is left to be done in it
- * @param against why the case cannot go by it now; empty when it can
- * @param differences what is otherwise then; none where it cannot
+ * @param there whether the case already uses the version, or has nothing left to do
+ * @param against the reasons why it cannot migrate now; empty if it can
+ * @param differences what would change; empty if it cannot migrate
  */
 public record CaseTried(boolean there, List<Reason> against, List<Difference> differences) {
   public CaseTried {

@@ -4,16 +4,17 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * One thing that is otherwise in a case once it goes by another version.
+ * One change to a case under another framework version.
  *
- * @param review the name of the type of review; empty for the case itself
- * @param step its name, and where it has another since, that one
- * @param rule the rule that the date rests on, else that of the step
- * @param owes who owes it, in words, by the version that is tried where both ask for it
- * @param by how far its last day moves, in the unit of its limit; empty where none moves
- * @param overdue whether it is overdue by that, and was not before
- * @param from its last day until now; empty where it has none
- * @param to its last day by the other version
+ * @param review the name of the review type; empty for the case itself
+ * @param step the step's name, using the new name if it has changed
+ * @param rule the rule behind the date, or else the step's rule
+ * @param owes the responsible party's name, from the trial version if both versions require the
+ *     step
+ * @param by how far the due date moves, in the unit of its limit; empty if it does not
+ * @param overdue whether the change makes it overdue
+ * @param from the current due date; empty if there is none
+ * @param to the due date under the other version
  */
 public record Difference(
     Kind kind,
@@ -26,35 +27,35 @@ public record Difference(
     Optional<LocalDate> from,
     Optional<LocalDate> to) {
 
-  /** The same of what is no longer due. */
+  /** Returns a copy for a deadline that is removed. */
   Difference losing() {
     return new Difference(kind, review, step, rule, owes, by, false, from, Optional.empty());
   }
 
-  /** The same of what was not due before. */
+  /** Returns a copy for a deadline that is added. */
   Difference gaining(boolean late) {
     return new Difference(kind, review, step, rule, owes, by, late, Optional.empty(), to);
   }
 
-  /** What is otherwise. */
+  /** The kind of change. */
   public enum Kind {
-    /** Its last day is an earlier one. */
+    /** The due date is earlier. */
     SOONER,
-    /** Its last day is a later one. */
+    /** The due date is later. */
     LATER,
-    /** It had no last day and has one. */
+    /** The step gains a due date. */
     DATED,
-    /** It had a last day and has none. */
+    /** The step loses its due date. */
     UNDATED,
-    /** Somebody else owes it. */
+    /** A different party owes it. */
     OWED_BY_OTHERS,
-    /** A step that was not asked for is. */
+    /** A step becomes required. */
     COMES,
-    /** A step that nobody has taken is no longer asked for. */
+    /** An outstanding step is no longer required. */
     GOES,
-    /** A step was taken, and has to be taken again. */
+    /** A completed step has to be repeated. */
     AGAIN,
-    /** A step was taken, and that version does not ask for it. It stays in the record. */
+    /** A completed step is not required by that version. It stays in the audit trail. */
     DONE_AND_GONE
   }
 }

@@ -15,10 +15,10 @@ import org.candour.engine.trial.Difference.Kind;
 import org.candour.pathway.ReviewType;
 import org.candour.time.On;
 
-/** Compares how a case stands by one version and by another, at the same moment. */
+/** Compares a case's assessments under two framework versions at the same instant. */
 public record Differences(Assessment before, Assessment after) {
 
-  /** All there are, review by review, in the order of the steps. */
+  /** Returns all differences, by review and in step order. */
   public List<Difference> all() {
     return Stream.concat(
             before.all().stream().map(ReviewStanding::review),
@@ -72,7 +72,7 @@ public record Differences(Assessment before, Assessment after) {
     return standing.due().stream().filter(Due::isOpen).sorted(Due.SOONEST).toList();
   }
 
-  /** A whole step, with the soonest of its last days. */
+  /** Builds the difference for a whole step, using its earliest due date. */
   private static Difference whole(Kind kind, String review, StepStanding its) {
     Optional<Due> due = open(its).stream().findFirst();
     boolean goes = kind == Kind.GOES || kind == Kind.DONE_AND_GONE;
@@ -93,7 +93,7 @@ public record Differences(Assessment before, Assessment after) {
     return due.state() == Due.State.OVERDUE;
   }
 
-  /** By rule and who owes it; what is left, by rule alone. */
+  /** Pairs deadlines by rule and owner, then the remainder by rule alone. */
   private static List<Difference> dates(String review, List<Due> before, List<Due> after) {
     List<Due> was = new ArrayList<>(before);
     List<Due> is = new ArrayList<>(after);
@@ -116,7 +116,7 @@ public record Differences(Assessment before, Assessment after) {
     return one.rule().id().equals(other.rule().id());
   }
 
-  /** What is due, by both versions. */
+  /** A deadline under both versions. */
   private record Both(Due was, Due is) {}
 
   private static List<Both> pair(List<Due> was, List<Due> is, BiPredicate<Due, Due> same) {
@@ -167,7 +167,7 @@ public record Differences(Assessment before, Assessment after) {
         both.is().day());
   }
 
-  /** How far the last day of one is after that of the other: "1 working day". */
+  /** Describes how far one due date is after the other, such as "1 working day". */
   private static String from(Due earlier, Due later) {
     return later.day().flatMap(day -> earlier.lateAt(new On(day))).orElse("");
   }

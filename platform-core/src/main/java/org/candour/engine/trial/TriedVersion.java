@@ -20,21 +20,24 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 
 /**
- * A version that is tried on running cases, published or not. Each case is assessed with the very
- * entry that would let it go by that version, so that what is foretold is what happens.
+ * Runs a published or draft version against open cases as a dry run. Each case is assessed with the
+ * same entry that a real migration would append, so the forecast matches the result.
  *
- * @param frameworks every version there is, and the one that is tried
- * @param to the one that is tried
+ * @param frameworks all existing versions, plus the trial version
+ * @param to the trial version
  */
 public record TriedVersion(History frameworks, Framework to) {
   private static final Actor NOBODY = new Actor(new PersonId("nobody"), "");
 
-  /** A version that was published. */
+  /** Creates a dry run of a published version. */
   public static TriedVersion published(History frameworks, int version) {
     return new TriedVersion(frameworks, frameworks.version(version).orElseThrow());
   }
 
-  /** A draft, which takes effect for no case but by that entry. */
+  /**
+   * Creates a dry run of a draft. The draft never comes into force, so it applies only through the
+   * migration entry.
+   */
   public static TriedVersion draft(History frameworks, Framework draft) {
     int next = frameworks.versions().stream().mapToInt(Framework::version).max().orElse(0) + 1;
     Framework numbered = draft.as(next, LocalDate.MAX);
@@ -43,7 +46,7 @@ public record TriedVersion(History frameworks, Framework to) {
     return new TriedVersion(new History(all, frameworks.everybodyUntil()), numbered);
   }
 
-  /** What it would change for this case now. */
+  /** Returns what the version would change for this case now. */
   public CaseTried on(CaseFile caseFile, Instant now) {
     CaseFile knowing =
         new CaseFile(

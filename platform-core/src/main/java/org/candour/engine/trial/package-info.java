@@ -1,4 +1,4 @@
-/** What another version of the framework would change for the cases that are running. */
+/** Dry runs: what another framework version would change for open cases. */
 @NullMarked
 package org.candour.engine.trial;
 

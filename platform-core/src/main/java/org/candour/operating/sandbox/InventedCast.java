@@ -15,14 +15,17 @@ import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 
 /**
- * The invented people of a sandbox, by its framework: somebody for each post, and for each seat
- * that no post carries. They are called by what they hold, so that nobody is taken for real.
+ * Generates a sandbox's demo users from its framework: one for each post and for each seat not tied
+ * to a post. They are named after their roles so that they cannot be mistaken for real people.
  */
 record InventedCast(Framework framework) {
-  /** One of them. */
+  /** A demo user and their role. */
   record Role(PersonId person, String name, String agency, Holding holds) {}
 
-  /** Those who run the partnership first: they appoint the others. */
+  /**
+   * Returns all demo users, starting with those who run the partnership because they appoint the
+   * others.
+   */
   List<Role> all() {
     List<Role> all = new ArrayList<>();
     framework.posts().values().stream()
@@ -61,7 +64,10 @@ record InventedCast(Framework framework) {
         new HoldsSeat(body.id(), seat.id()));
   }
 
-  /** A post or seat of no agency is the council's, or the first agency's. */
+  /**
+   * Returns the agency for a post or seat without one: the local authority, or else the first
+   * agency.
+   */
   private String host() {
     return framework.agencies().values().stream()
         .min(Comparator.comparing(agency -> !agency.tags().contains("local-authority")))

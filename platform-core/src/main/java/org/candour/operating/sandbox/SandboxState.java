@@ -10,13 +10,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 
 /**
- * A sandbox as somebody finds it.
+ * A sandbox as seen by one user.
  *
- * @param whose the partnership that tries things there
- * @param goesBy which text of that partnership's policy
- * @param now by its own clock
- * @param plays whom they play; nobody yet when they have not chosen
- * @param people whom they may play
+ * @param whose the partnership that owns it
+ * @param goesBy the policy version or draft it uses
+ * @param now the time on the sandbox clock
+ * @param plays the demo user they act as; empty until they choose
+ * @param people the demo users available
  */
 public record SandboxState(
     PartnershipId sandbox,
@@ -29,7 +29,7 @@ public record SandboxState(
     people = List.copyOf(people);
   }
 
-  /** By which text it goes, in words. */
+  /** Describes which policy text the sandbox uses. */
   public static String words(GoesBy its) {
     if (its.isDraft()) {
       return "your draft" + its.saved().map(at -> " as saved on " + new At(at).words()).orElse("");

@@ -41,13 +41,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Opens sandboxes, puts their clocks forward, and says whom somebody plays. Whoever holds something
- * in a partnership may enter its sandbox; in the sandbox they are one of its invented people and
- * nobody else.
+ * Creates sandboxes, advances their clocks and tracks which demo user each user acts as. Any user
+ * with a role in a partnership may enter its sandbox, where they have only the identity of that
+ * demo user.
  */
 @ApplicationScoped
 public class Sandboxing {
-  /** The morning of the last day: a limit ends where the next day begins. */
+  /** The offset back from a deadline, which falls at midnight, to the morning of its last day. */
   private static final Duration LAST_MORNING = Duration.ofHours(15);
 
   private final Store store;
@@ -57,7 +57,7 @@ public class Sandboxing {
   private final ComingRound round;
   private final InstantSource clock;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected Sandboxing() {
     this.store = null;
@@ -84,14 +84,14 @@ public class Sandboxing {
     this.clock = clock;
   }
 
-  /** The sandbox of a partnership that is open. */
+  /** Returns the partnership's open sandbox, if any. */
   public Optional<SandboxRow> of(PartnershipId p) {
     return store.untilDone(tx -> tx.sandboxes().newest(p)).filter(its -> !its.closed());
   }
 
   /**
-   * Opens a sandbox for those who run a partnership, by the version that is in force there. One
-   * that was there before stays as it is, and is not found from the pages any more.
+   * Creates a sandbox from the version in force. The caller must run the partnership. Any earlier
+   * sandbox is left unchanged but is no longer linked from the pages.
    */
   public Outcome<PartnershipId> begin(Caller caller) {
     int version = caller.framework().version();
@@ -104,12 +104,14 @@ public class Sandboxing {
                 .map(one -> new Tried(GoesBy.version(version), one.text().utf8())));
   }
 
-  /** The same by a draft, exactly as it was saved last. It must have no defect. */
+  /**
+   * Creates a sandbox from the last saved text of a draft, which must have no validation errors.
+   */
   public Outcome<PartnershipId> begin(Caller caller, String draft) {
     return begin(caller, () -> casework.drafts().draft(caller.who(), draft).map(Tried::of));
   }
 
-  /** A text, and what is said of it. */
+  /** The policy text to try and its origin. */
   private record Tried(GoesBy goesBy, String text) {
     static Tried of(DraftView its) {
       return new Tried(
@@ -180,9 +182,10 @@ public class Sandboxing {
   }
 
   /**
-   * Those who run it come first and appoint the others. Whom a rule excludes is not there.
+   * Appoints the demo users, starting with the administrator who appoints the rest. Appointments
+   * that a rule refuses are skipped.
    *
-   * @return the first of them
+   * @return the administrator
    */
   private PersonId people(PartnershipId sandbox, Framework framework) {
     List<InventedCast.Role> cast = new InventedCast(framework).all();
@@ -207,7 +210,7 @@ public class Sandboxing {
         role.person(), role.agency(), role.holds(), from, Optional.empty(), declared);
   }
 
-  /** The sandbox as somebody finds it; nothing for whoever may not enter it. */
+  /** Returns the user's view of the sandbox, or empty if they may not enter it. */
   public Optional<SandboxState> enter(PartnershipId sandbox, PersonId person) {
     if (!SandboxId.is(sandbox)) {
       return Optional.empty();
@@ -234,7 +237,7 @@ public class Sandboxing {
         people);
   }
 
-  /** Somebody plays one of its people from now on. */
+  /** Switches the user to one of the sandbox's demo users. */
   public boolean play(PartnershipId sandbox, PersonId person, PersonId plays) {
     return enter(sandbox, person)
         .filter(its -> its.people().stream().anyMatch(one -> one.person().equals(plays)))
@@ -248,12 +251,14 @@ public class Sandboxing {
         .orElse(false);
   }
 
-  /** Puts the clock forward by so many days. */
   public void forward(PartnershipId sandbox, int days) {
     forward(sandbox, Duration.ofDays(days));
   }
 
-  /** The same for whoever they play, or else for the first of those who run it. */
+  /**
+   * Advances the clock to the next deadline of the current demo user, or of the administrator if
+   * none is chosen.
+   */
   public void toTheNextDue(SandboxState state) {
     toTheNextDue(state.sandbox(), state.plays().orElseGet(() -> runner(state.sandbox())));
   }
@@ -264,8 +269,8 @@ public class Sandboxing {
   }
 
   /**
-   * To the morning of the day on which the next thing is due, or past it where that has come. A day
-   * where nothing is.
+   * Advances the clock to the morning of the next deadline, or just past the deadline if that
+   * morning has been reached. Advances one day if nothing is due.
    */
   public void toTheNextDue(PartnershipId sandbox, PersonId plays) {
     Instant now = store.untilDone(tx -> Clocks.now(clock, sandbox, tx));

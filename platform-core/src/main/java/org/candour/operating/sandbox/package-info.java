@@ -1,6 +1,6 @@
 /**
- * A place where a partnership tries its policy: invented people, and a clock that goes forward.
- * Imports casework and the founding of partnerships.
+ * Sandboxes in which a partnership tries out its policy, with demo users and a clock that can be
+ * advanced. Depends on the application layer and tenant provisioning.
  */
 @NullMarked
 package org.candour.operating.sandbox;

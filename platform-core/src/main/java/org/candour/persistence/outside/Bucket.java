@@ -12,8 +12,8 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * A bucket of an S3-compatible store. It holds sealed pieces and nothing that opens them, each
- * under its partnership, file and number.
+ * Stores encrypted file chunks in an S3-compatible bucket, keyed by partnership, file and chunk
+ * number. The bucket never holds encryption keys.
  */
 public final class Bucket implements PieceStore {
   private static final int DONE = 200;
@@ -30,7 +30,7 @@ public final class Bucket implements PieceStore {
   private final URI address;
   private final Signature signature;
 
-  /** At this address, without a slash at its end. */
+  /** Creates a client for the bucket at this URL, which must have no trailing slash. */
   public Bucket(URI address, String region, String id, String secret) {
     this.address = address;
     this.signature = new Signature(region, id, secret);
@@ -51,7 +51,7 @@ public final class Bucket implements PieceStore {
     send("DELETE", p, file, number, new byte[0], NOTHING_LEFT);
   }
 
-  /** What fails at the other end is tried again: a piece is the same however often it is sent. */
+  /** Sends a request, retrying on 5xx responses. All chunk operations are idempotent. */
   private byte[] send(
       String method, PartnershipId p, String file, int number, byte[] body, int wanted)
       throws IOException {

@@ -13,8 +13,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.candour.proof.Octets;
 
 /**
- * How a request to an S3-compatible store says whose it is (AWS signature, version 4). Its path
- * holds letters, digits, hyphens and slashes only, which are written as they are.
+ * Signs S3 requests with AWS Signature Version 4. Paths contain only letters, digits, hyphens and
+ * slashes, so they need no encoding.
  */
 record Signature(String region, String id, String secret) {
   private static final DateTimeFormatter STAMP =
@@ -22,7 +22,7 @@ record Signature(String region, String id, String secret) {
   private static final String SIGNED = "host;x-amz-content-sha256;x-amz-date";
   private static final int DAY = 8;
 
-  /** The headers that say it. */
+  /** Returns the authentication headers for a request. */
   Map<String, String> of(String method, URI at, byte[] body, Instant now) {
     String stamp = STAMP.format(now);
     String day = stamp.substring(0, DAY);

@@ -1,4 +1,4 @@
-/** What is kept outside the database. Imports the port of the store and java only. */
+/** Storage outside the database. Depends only on the store's interfaces and the JDK. */
 @NullMarked
 package org.candour.persistence.outside;
 

@@ -2,7 +2,7 @@ package org.candour.persistence.row;
 
 import java.util.Optional;
 
-/** How absent words are kept in columns that belong to a key and so cannot be null. */
+/** Maps optional values in key columns, which cannot be null and use the empty string instead. */
 public final class AbsentWords {
   private AbsentWords() {}
 

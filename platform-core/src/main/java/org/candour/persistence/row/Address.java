@@ -3,12 +3,12 @@ package org.candour.persistence.row;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The settings a database address needs, whatever address it is. */
+/** Adds the settings that the store needs to a JDBC URL. */
 public final class Address {
   /**
-   * Instants are hours off in the table without the zone settings, though they read back well. With
-   * the system's key store the driver would show the application server's own certificate, which a
-   * MySQL server does not know and answers by closing the connection.
+   * The required driver settings. Without the time zone settings, timestamps are stored hours off
+   * even though they read back correctly. With the system key store, the driver would present the
+   * application server's certificate, and MySQL would close the connection.
    */
   public static final Map<String, String> SETTINGS = settings();
 
@@ -22,25 +22,25 @@ public final class Address {
     settings.put("preserveInstants", "true");
     settings.put("rewriteBatchedStatements", "true");
     settings.put("cachePrepStmts", "true");
-    // each statement is read by the server once a connection; by default no longer one is kept
+    // prepare each statement once per connection; the default limit would not cache long ones
     settings.put("useServerPrepStmts", "true");
     settings.put("prepStmtCacheSize", "250");
     settings.put("prepStmtCacheSqlLimit", "8192");
     settings.put("useLocalSessionState", "true");
     settings.put("fallbackToSystemKeyStore", "false");
-    // for several hosts that are written in a way that NamedServers leaves to the driver
+    // for multi-host URLs in a syntax that NamedServers leaves to the driver
     settings.put("failOverReadOnly", "false");
     settings.put("retriesAllDown", "4");
     settings.put("logger", "com.mysql.cj.log.NullLogger");
     return settings;
   }
 
-  /** The address with every setting that the store needs. */
+  /** Adds every required setting that the URL lacks. */
   public static String complete(String url) {
     return with(url, SETTINGS);
   }
 
-  /** The address with each of these settings that it does not name itself. */
+  /** Adds each of these settings unless the URL already has it. */
   public static String with(String url, Map<String, String> settings) {
     StringBuilder complete = new StringBuilder(url);
     settings.forEach(
@@ -53,7 +53,7 @@ public final class Address {
     return complete.toString();
   }
 
-  /** The address with one more variable of each session, unless it sets that itself. */
+  /** Adds a session variable unless the URL already sets it. */
   public static String withVariable(String url, String name, String value) {
     String settings = "sessionVariables=";
     if (url.contains(name + "=")) {
@@ -64,7 +64,7 @@ public final class Address {
         : url + (url.contains("?") ? "&" : "?") + settings + name + "=" + value;
   }
 
-  /** The same server, without entering a database. */
+  /** Removes the database name from the URL. */
   public static String withoutDatabase(String url) {
     return url.replaceFirst("^(jdbc:mysql:[^?]*//[^/?]*/)[^?]*", "$1");
   }

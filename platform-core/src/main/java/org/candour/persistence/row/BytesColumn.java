@@ -5,10 +5,7 @@ import jakarta.persistence.Converter;
 import org.candour.proof.Octets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bytes as a binary column, which gives back exactly what it was given. Public because EclipseLink
- * makes its converters from outside.
- */
+/** Maps byte strings to binary columns unchanged. Public because EclipseLink instantiates it. */
 @Converter(autoApply = true)
 public class BytesColumn implements AttributeConverter<Octets, byte[]> {
   @Override

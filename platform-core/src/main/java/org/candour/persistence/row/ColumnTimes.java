@@ -7,11 +7,14 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Instants on their way into and out of DATETIME(6) columns, which hold UTC to the microsecond. */
+/** Converts instants for DATETIME(6) columns, which hold UTC to the microsecond. */
 public final class ColumnTimes {
   private ColumnTimes() {}
 
-  /** For keeping. A finer instant is refused: it would come back as another one. */
+  /**
+   * Converts an instant for storage. Sub-microsecond precision is rejected because it would not
+   * round-trip.
+   */
   public static Timestamp kept(Instant instant) {
     if (!instant.equals(instant.truncatedTo(ChronoUnit.MICROS))) {
       throw new IllegalArgumentException("finer than a microsecond: " + instant);
@@ -19,14 +22,14 @@ public final class ColumnTimes {
     return Timestamp.from(instant);
   }
 
-  /** For comparing with what is kept. */
+  /** Converts an instant for comparison with stored values, truncating to microseconds. */
   public static Timestamp compared(Instant instant) {
     return Timestamp.from(instant.truncatedTo(ChronoUnit.MICROS));
   }
 
   /**
-   * A value as it is sent. MariaDB makes null of a timestamp before 1970 or after January 2038,
-   * though the column takes it, so those go as a day and a time in UTC.
+   * Converts a value for binding. MariaDB turns a timestamp before 1970 or after January 2038 into
+   * null even though the column allows it, so those are bound as a UTC date-time.
    */
   public static @Nullable Object sent(@Nullable Object value) {
     if (value instanceof Timestamp its) {

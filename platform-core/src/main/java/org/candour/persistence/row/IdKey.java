@@ -2,7 +2,7 @@ package org.candour.persistence.row;
 
 import java.util.List;
 
-/** Partnership, then id. */
+/** The composite key (partnership, id). */
 class IdKey extends Key {
   private static final long serialVersionUID = 1L;
   String partnership = "";

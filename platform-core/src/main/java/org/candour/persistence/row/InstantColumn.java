@@ -7,9 +7,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instants as timestamps: the driver writes those in UTC whatever the zone of this machine, where a
- * local date-time would lose the hour that the clocks skip. Public because EclipseLink makes its
- * converters from outside.
+ * Maps instants to timestamps, which the driver writes in UTC whatever the JVM's zone. A local
+ * date-time would lose the hour skipped by daylight saving. Public because EclipseLink instantiates
+ * it.
  */
 @Converter(autoApply = true)
 public class InstantColumn implements AttributeConverter<Instant, Timestamp> {

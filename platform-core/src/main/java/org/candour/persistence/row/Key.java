@@ -3,7 +3,10 @@ package org.candour.persistence.row;
 import java.io.Serializable;
 import java.util.List;
 
-/** The key of a row: the partnership first, then the rest. JPA asks for a class for each shape. */
+/**
+ * The base of JPA composite keys, which all start with the partnership. JPA needs one class per key
+ * shape.
+ */
 public abstract class Key implements Serializable {
   private static final long serialVersionUID = 1L;
 

@@ -14,17 +14,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The servers that an address names, of which one is worked on: the same as before, or else the
- * next that answers and can be written to. Left to itself the driver stays on one that is read-only
- * or has lost its cluster, and looks for another one in the middle of a request.
+ * A data source that fails over between the hosts in a JDBC URL. It stays on the last host used, or
+ * moves to the next that is reachable and writable.
+ *
+ * <p>The driver's own failover stays on a host that is read-only or cut off from its cluster, and
+ * switches hosts in the middle of a request.
  */
 public final class NamedServers extends MysqlDataSource {
   private static final long serialVersionUID = 1L;
 
-  /** For so many seconds a server may take to let somebody in; a pool of connections sets fewer. */
+  /** The default login timeout in seconds. A connection pool sets a shorter one. */
   private static final int ENTRY = 10;
 
-  /** Each with a port or none; what is written in another way is left to the driver. */
+  /**
+   * Matches a comma-separated host list with optional ports. Other syntaxes are left to the driver.
+   */
   private static final Pattern SEVERAL = Pattern.compile("(jdbc:mysql://)([^/?()]+,[^/?()]+)(.*)");
 
   static {
@@ -33,22 +37,22 @@ public final class NamedServers extends MysqlDataSource {
     }
   }
 
-  /** Which of them was worked on last. */
+  /** The index of the host last used. */
   private volatile int current;
 
-  /** By an address that has the settings it needs. */
+  /** Creates a data source for a URL that already has the required settings. */
   public NamedServers(String url, String user, String password) {
     setUrl(url);
     setUser(user);
     setPassword(password);
   }
 
-  /** One connection, by whatever address. */
+  /** Opens a single connection, adding any required settings to the URL. */
   public static Connection connect(String url, String user, String password) throws SQLException {
     return new NamedServers(Address.complete(url), user, password).getConnection();
   }
 
-  /** The address of each alone. */
+  /** Splits a multi-host URL into one URL per host. */
   static List<String> each(String url) {
     Matcher several = SEVERAL.matcher(url);
     return several.matches()
@@ -83,7 +87,9 @@ public final class NamedServers extends MysqlDataSource {
     throw why;
   }
 
-  /** Of a cluster a server is ready as long as it sees the majority of them. */
+  /**
+   * Returns whether the server accepts writes. A cluster node is ready while it can see a majority.
+   */
   private static boolean writable(Connection connection) {
     try {
       return !says(connection, "show global variables like 'read_only'", "ON")
@@ -102,7 +108,7 @@ public final class NamedServers extends MysqlDataSource {
     }
   }
 
-  /** As whoever keeps connections wants it; the driver knows one for all. */
+  /** Sets the timeout for the pool. It is global, because the driver has only one. */
   @Override
   public void setLoginTimeout(int seconds) {
     DriverManager.setLoginTimeout(seconds);

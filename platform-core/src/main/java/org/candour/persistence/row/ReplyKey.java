@@ -2,7 +2,7 @@ package org.candour.persistence.row;
 
 import java.util.List;
 
-/** Partnership, then person, operation, idempotencyKey. */
+/** The composite key (partnership, person, operation, idempotency key). */
 class ReplyKey extends Key {
   private static final long serialVersionUID = 1L;
   String partnership = "";

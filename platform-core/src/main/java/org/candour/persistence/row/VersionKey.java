@@ -2,7 +2,7 @@ package org.candour.persistence.row;
 
 import java.util.List;
 
-/** Partnership, then version. */
+/** The composite key (partnership, version). */
 class VersionKey extends Key {
   private static final long serialVersionUID = 1L;
   String partnership = "";

@@ -9,8 +9,8 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 
 /**
- * Makes the driver's sockets, each of which is closed when an answer has not come in time. To end a
- * connection with TLS 1.3, Java would wait as long once more for the server's last word.
+ * A driver socket factory whose sockets close on a read timeout. Otherwise, closing a TLS 1.3
+ * connection would wait the full timeout again for the server's closing message.
  */
 public final class WaitsOnce extends StandardSocketFactory {
   @Override
@@ -23,7 +23,7 @@ public final class WaitsOnce extends StandardSocketFactory {
     };
   }
 
-  /** Closing the stream of a socket closes the socket. */
+  /** Closes the stream, and so the socket, when a read times out. */
   private static final class Answers extends FilterInputStream {
     Answers(InputStream in) {
       super(in);

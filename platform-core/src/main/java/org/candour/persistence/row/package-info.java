@@ -1,4 +1,4 @@
-/** Rows as JPA keeps them, their keys, and how single columns are written. */
+/** JPA entities, their composite keys, column converters and JDBC connection helpers. */
 @NullMarked
 package org.candour.persistence.row;
 

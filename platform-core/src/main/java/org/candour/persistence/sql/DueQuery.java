@@ -19,14 +19,15 @@ import org.candour.persistence.row.ColumnTimes;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * One page of due rows in one statement. The index to go by is named, so that a page reads the rows
- * up to its end and no more, however many there are; a planner that sorts them all would make the
- * page dearer with every case (MySQL 8.4 does where the index is named for the search as well). Who
- * owes is asked one by one, each from the beginning of its part of the index, since a list of them
- * would be sorted whole. Each row is kept or left out by its case's own key.
+ * Fetches one page of deadline rows in a single statement.
+ *
+ * <p>The index is forced for ordering so that only the rows up to the end of the page are read. A
+ * plan that sorts all rows would slow down with every case, and MySQL 8.4 chooses one if the index
+ * is also forced for the search. Each owner is queried separately from its own index range, because
+ * an IN list would be sorted in full. Access is checked per row by the case's key.
  */
 record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
-  /** What comes round outside any case is everybody's to see. */
+  /** Matches recurring duties outside any case, which all users may see. */
   private static final String OF_NO_CASE =
       "(select 1 from review_case r where r.partnership = due.partnership and r.id = due.subject"
           + " limit 1) is null";
@@ -69,7 +70,7 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
     return sql.query(counting(values), row -> row.getLong(1), values).get(0);
   }
 
-  /** It reads no more rows than it counts, but for those that do not open. */
+  /** Counts up to a limit, reading only the rows counted and those the user cannot access. */
   long countUpTo(Sql sql, long most) {
     if (nobody()) {
       return 0;
@@ -83,8 +84,8 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
   }
 
   /**
-   * Where every case opens, what is kept from them is counted by itself and taken off: to ask at
-   * each row makes a total three times as dear.
+   * Builds the count query. For a user with access to all cases, excluded cases are counted
+   * separately and subtracted, because a per-row check costs three times as much.
    */
   private String counting(List<Object> values) {
     if (!to.everyCase()) {

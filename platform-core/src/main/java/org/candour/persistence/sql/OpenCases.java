@@ -8,23 +8,25 @@ import org.candour.casework.store.OpenTo;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The part of a statement that keeps a list to the cases that open for somebody. Each row of the
- * list is looked up by the case's own key, so that a page costs by what it shows. It asks for a
- * value and not whether one exists: a planner turns that into a join that reads every case.
+ * Builds the SQL conditions that restrict a list to the cases a user may access.
+ *
+ * <p>Each row is checked by the case's key, so a page's cost depends on its size. The conditions
+ * use scalar subqueries instead of EXISTS, which the planner would turn into a join over every
+ * case.
  */
 record OpenCases(PartnershipId p, OpenTo to) {
 
   /**
-   * A condition, beginning with "and".
+   * Returns the access condition, starting with "and".
    *
-   * @param column what holds the id of the case
+   * @param column the column holding the case id
    */
   String and(String column, List<Object> values) {
     String kept = " and " + notKept(column, values);
     return to.everyCase() ? kept : kept + " and " + concerns(column, values);
   }
 
-  /** The same for a list that also holds what this says of other rows. */
+  /** Returns the access condition for a list that also includes rows matching {@code others}. */
   String andOr(String column, String others, List<Object> values) {
     String kept = " and " + notKept(column, values);
     return to.everyCase()
@@ -32,7 +34,7 @@ record OpenCases(PartnershipId p, OpenTo to) {
         : kept + " and (" + concerns(column, values) + " or " + others + ")";
   }
 
-  /** That it is not kept from them. */
+  /** Returns the condition that the user is not excluded from the case. */
   String notKept(String column, List<Object> values) {
     values.add(p.value());
     values.add(to.person().value());
@@ -41,7 +43,7 @@ record OpenCases(PartnershipId p, OpenTo to) {
         + " and x.person = ? limit 1) is null";
   }
 
-  /** That it is one of those that are kept from them, which are few. */
+  /** Returns the condition that the user is excluded from the case. Exclusions are few. */
   String isKept(String column, List<Object> values) {
     values.add(p.value());
     values.add(to.person().value());
@@ -49,7 +51,7 @@ record OpenCases(PartnershipId p, OpenTo to) {
         + " in (select x.case_id from case_exclusion x where x.partnership = ? and x.person = ?)";
   }
 
-  /** That it concerns them. */
+  /** Returns the condition that the user is a party to the case or has access to all cases. */
   String concerns(String column, List<Object> values) {
     if (to.everyCase()) {
       return "true";

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/** Text that repeats many words, as it is kept: compressed. */
+/** Compresses repetitive text for storage. */
 final class Packed {
   private Packed() {}
 

@@ -14,11 +14,11 @@ import org.candour.persistence.row.ColumnTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SQL on the connection of the transaction: for the rows of a case, which each request reads or
- * writes, and for what JPA has no words for.
+ * A thin JDBC helper on the transaction's connection. Used for case rows, which every request reads
+ * or writes, and for what JPA cannot express.
  */
 public record Sql(Connection connection) {
-  /** So many rows at most: a statement takes no more than 65,535 values. */
+  /** The maximum rows per statement, because a statement takes at most 65,535 parameters. */
   private static final int TOGETHER = 2_000;
 
   @FunctionalInterface
@@ -39,7 +39,7 @@ public record Sql(Connection connection) {
     }
   }
 
-  /** How many rows matched; a matching row that already was as asked counts. */
+  /** Returns the number of rows matched, including those left unchanged. */
   public int update(String sql, @Nullable Object... values) {
     try (PreparedStatement statement = prepare(sql, Arrays.asList(values))) {
       return statement.executeUpdate();
@@ -49,10 +49,10 @@ public record Sql(Connection connection) {
   }
 
   /**
-   * Rows of one table by one statement.
+   * Inserts several rows with one statement per batch.
    *
-   * @param into the table with its columns
-   * @param after what follows the rows, such as what becomes of one that is there already
+   * @param into the table and its column list
+   * @param after a trailing clause, such as ON DUPLICATE KEY UPDATE
    */
   void insert(String into, List<? extends List<? extends @Nullable Object>> rows, String after) {
     if (rows.isEmpty()) {
@@ -74,7 +74,7 @@ public record Sql(Connection connection) {
         all.toArray());
   }
 
-  /** In parts of which each fits one statement. */
+  /** Splits a list into batches that each fit one statement. */
   static <T> List<List<T>> parts(List<T> all) {
     List<List<T>> parts = new ArrayList<>();
     for (int from = 0; from < all.size(); from += TOGETHER) {
@@ -83,12 +83,15 @@ public record Sql(Connection connection) {
     return parts;
   }
 
-  /** A question mark for each of these. */
+  /** Returns a comma-separated placeholder for each value. */
   static String placeholders(Collection<?> values) {
     return String.join(", ", Collections.nCopies(values.size(), "?"));
   }
 
-  /** What the statement gave to {@code last_insert_id}: its answer brings it along. */
+  /**
+   * Runs an update and returns the value it passed to {@code last_insert_id}, which arrives with
+   * the response.
+   */
   long lastInsertId(String sql, @Nullable Object... values) {
     try (PreparedStatement statement =
         connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
@@ -103,7 +106,7 @@ public record Sql(Connection connection) {
     }
   }
 
-  /** False when a row with the same key is there already; the transaction goes on. */
+  /** Inserts a row, or returns false on a duplicate key. The transaction continues either way. */
   public boolean insertNew(String sql, @Nullable Object... values) {
     try {
       update(sql, values);

@@ -20,7 +20,7 @@ import org.candour.persistence.row.Ascii;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Actions across cases. */
+/** The JDBC repository for the projection of actions across cases. */
 public record SqlActions(Sql sql) implements ActionRows {
   @Override
   public void replace(PartnershipId p, String caseId, List<ActionRow> rows) {
@@ -69,7 +69,9 @@ public record SqlActions(Sql sql) implements ActionRows {
     return sql.query(text.toString(), SqlActions::row, values);
   }
 
-  /** Of a case that opens for them, or theirs to do. */
+  /**
+   * Returns the condition that the user has access to the case or is responsible for the action.
+   */
   private static String seen(PartnershipId p, ActionsFor to, List<Object> values) {
     List<Object> own = new ArrayList<>();
     String others =

@@ -17,7 +17,10 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** The appointments that are listed, and those that the partnership's journal says, in words. */
+/**
+ * Reads a partnership's appointments from both the projection and the journal, as text for
+ * comparison.
+ */
 record SqlAppointed(Sql sql, PartnershipId p) {
 
   Holdings.Appointed read() {

@@ -28,12 +28,12 @@ import org.candour.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
 public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
-  /** Bytes of a digest that are kept: two sets of rows of one case do not meet in these. */
+  /** The number of digest bytes stored, enough to tell apart the row sets of one case. */
   private static final int DIGEST = 8;
 
   @Override
   public long nextReference(PartnershipId p, int year) {
-    // the counter's row stays locked until the transaction ends: no number is lost or given twice
+    // the counter row stays locked until the transaction ends, so no number is skipped or reused
     return sql.lastInsertId(
         "insert into reference_counter (partnership, for_year, last_given)"
             + " values (?, ?, last_insert_id(1))"
@@ -91,7 +91,7 @@ public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
 
   @Override
   public List<CaseRow> reckonedOtherwise(PartnershipId p, String calendar, String id, int most) {
-    // what is less and what is more are each found by the index, what differs is not
+    // "less than or greater than" can use the index; "not equal" cannot
     return sql.query(
         "select * from review_case where partnership = ? and status = 'open'"
             + " and (reckoned_by < ? or reckoned_by > ?) and id > ? order by id limit ?",
@@ -227,7 +227,7 @@ public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
     }
   }
 
-  /** The same rows have the same digest, in whichever order they come. */
+  /** Digests the case's projection rows, independently of their order. */
   private static byte[] digest(CaseOpenings openings, List<DueRow> due) {
     List<Object> rows = new ArrayList<>(openings.parties());
     rows.addAll(openings.excluded());
@@ -237,7 +237,7 @@ public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
     return Arrays.copyOf(Octets.utf8(all).sha256().array(), DIGEST);
   }
 
-  /** All of a row, in fewer signs and less time than it says of itself. */
+  /** Serialises a row for the digest, more compactly and quickly than {@code toString}. */
   private static String line(DueRow row) {
     return String.join(
         "|",
@@ -324,7 +324,10 @@ public record SqlCases(Sql sql, SqlJournals journals) implements Store.Cases {
         values);
   }
 
-  /** As of {@link DueQuery}: what is kept from them is counted by itself and taken off. */
+  /**
+   * Counts the matching cases. As in {@link DueQuery}, excluded cases are counted separately and
+   * subtracted.
+   */
   private long total(PartnershipId p, OpenCases open, CaseFilter filter) {
     List<Object> values = new ArrayList<>(List.of(p.value()));
     String all = "select count(*)" + where(filter, values);

@@ -20,11 +20,14 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** What other programs learn of: which cases changed, and who is told. */
+/** The JDBC repository for the case change feed and for webhook subscriptions. */
 public record SqlChanges(Sql sql) implements Store.CaseChanges, Callbacks {
   private static final int TOGETHER = 500;
 
-  /** A case that somebody writes in at this moment is passed over: it will have to wait again. */
+  /**
+   * Assigns change numbers to a batch of changed cases. A case locked by a writer is skipped, since
+   * that write marks it as changed again.
+   */
   @Override
   public boolean number(PartnershipId p) {
     List<String> waiting =
@@ -36,7 +39,7 @@ public record SqlChanges(Sql sql) implements Store.CaseChanges, Callbacks {
     if (waiting.isEmpty()) {
       return false;
     }
-    // its row stays locked until these are committed, so that numbers show in their order
+    // the counter row stays locked until commit, so numbers become visible in order
     sql.update(
         "insert into change_counter (partnership, last_given, began) values (?, ?, '')"
             + " on duplicate key update last_given = last_given + ?",

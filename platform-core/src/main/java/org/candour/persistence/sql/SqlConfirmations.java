@@ -8,7 +8,7 @@ import org.candour.persistence.row.ColumnTimes;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Who is recorded as having been at meetings, and has not said whether that is right. */
+/** The JDBC repository for meeting records that attendees have not yet confirmed. */
 public record SqlConfirmations(Sql sql) implements Store.Confirmations {
   @Override
   public void replace(PartnershipId p, String caseId, List<ToConfirmRow> rows) {

@@ -7,17 +7,21 @@ import java.util.regex.Pattern;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Where text of a subject may stand besides its journal and its personal values. Each such table
- * has its statement here, which an erasure runs; a test reads the schema and holds that no table
- * with room for text is left out.
+ * Lists where a subject's text may be stored outside its journal and personal values. An erasure
+ * runs one delete statement for each such table. A test reads the schema and verifies that no table
+ * with a text column is missed.
  */
 public record SqlCopies(Sql sql) {
-  /** What is asked for at each place of a statement: a partnership, or else the subject. */
+  /**
+   * Matches each placeholder with its column name, to decide whether to bind the partnership or the
+   * subject.
+   */
   private static final Pattern PLACE = Pattern.compile("(\\w+) = \\?");
 
   /**
-   * By table: what removes the copies of one subject, given the partnership and the subject. Of a
-   * body, replies about any body's meetings and duties go: which of them speak of it is not kept.
+   * The statement for each table that deletes one subject's copies. For a body, it deletes the
+   * stored responses about every body's meetings and duties, because they are not linked to a
+   * particular body.
    */
   public static final Map<String, String> REMOVE = remove();
 
@@ -44,7 +48,7 @@ public record SqlCopies(Sql sql) {
           + " on s.partnership = k.partnership and s.id = k.subject"
           + " where k.partnership = ? and (s.id = ? or s.kind = 'body'))";
 
-  /** Tables with room for text in which none of a case's answers ever stands, and why. */
+  /** The tables with text columns that never hold a case's answers, each with the reason. */
   public static final Map<String, String> NONE =
       Map.ofEntries(
           Map.entry("framework", "the published policy"),
@@ -80,8 +84,8 @@ public record SqlCopies(Sql sql) {
             + " and operation in ('DoDuty', 'TakeBackDuty', 'Erase')"
             + " and exists (select 1 from subject d where d.partnership = reply.partnership"
             + " and d.id = ? and d.kind = 'body')");
-    // sealed with keys that only browsers have: which of them speak of the case cannot be told, so
-    // all go
+    // saved forms are encrypted with keys that only browsers hold and cannot be matched to a case,
+    // so delete all
     remove.put("kept_form", "delete from kept_form where partnership = ?");
     return remove;
   }
@@ -107,8 +111,8 @@ public record SqlCopies(Sql sql) {
   }
 
   /**
-   * A pack that was made a file repeats what is erased. It is made again when somebody asks for it.
-   * Which cases the packs of meetings speak of is not kept, so all of those go.
+   * Deletes generated pack files, which repeat the erased data; they are regenerated on demand. All
+   * meeting packs are deleted because the cases they mention are not recorded.
    */
   private int packs(PartnershipId p, String subject) {
 
@@ -125,7 +129,10 @@ public record SqlCopies(Sql sql) {
         "delete from pack_copy where" + AFFECTED_PACKS, p.value(), p.value(), subject);
   }
 
-  /** The partnership where it is asked for, the subject everywhere else. */
+  /**
+   * Returns the statement's parameters: the partnership for that column and the subject for all
+   * others.
+   */
   private static Object[] told(String statement, PartnershipId p, String subject) {
     return PLACE
         .matcher(statement)

@@ -68,7 +68,10 @@ public record SqlDrafts(Sql sql) implements Drafts {
     return sql.update("delete from draft where partnership = ? and id = ?", p.value(), draft) > 0;
   }
 
-  /** A key takes any number of rows without a value, and one with this. */
+  /**
+   * Returns true for an open draft and otherwise null, because the unique key allows many nulls but
+   * only one true.
+   */
   private static @Nullable Boolean written(DraftRow draft) {
     return draft.state() == DraftRow.State.OPEN ? true : null;
   }
@@ -167,7 +170,7 @@ public record SqlDrafts(Sql sql) implements Drafts {
         changes(Packed.unpack(row.getBytes("changes"))));
   }
 
-  /** Signs that no text has keep them apart. */
+  /** Serialises the changes, separated by control characters that cannot occur in the text. */
   private static String written(List<ChangedSentence> changes) {
     return changes.stream()
         .map(one -> String.join(PART, one.chapter(), one.was(), one.is()))

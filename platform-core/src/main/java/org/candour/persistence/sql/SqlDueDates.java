@@ -24,7 +24,7 @@ public record SqlDueDates(Sql sql) implements Store.DueDates {
           + " owes = values(owes), rung = values(rung), occurrence = values(occurrence),"
           + " due_at = values(due_at), state = values(state)";
 
-  /** A row with its line, which only tells the subject's rows apart. */
+  /** A row with its line number, which serves only to distinguish a subject's rows. */
   private record Line(int number, DueRow row) {}
 
   @Override

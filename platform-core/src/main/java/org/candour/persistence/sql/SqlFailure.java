@@ -9,7 +9,8 @@ import org.candour.casework.store.LostRace;
 import org.candour.casework.store.StoreAway;
 
 /**
- * The database refused. Which refusals are a race that was lost is decided here and nowhere else.
+ * An unchecked wrapper for a database error. This is the only place that classifies errors as write
+ * conflicts.
  */
 public final class SqlFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -17,13 +18,16 @@ public final class SqlFailure extends RuntimeException {
   private static final int LOCK_WAIT_TIMED_OUT = 1205;
   private static final int DEADLOCK = 1213;
 
-  /** The row changed since it was read first, on a MariaDB that keeps to what was seen. */
+  /** The row changed after it was read; raised by MariaDB with snapshot isolation. */
   private static final int CHANGED_SINCE = 1020;
 
-  /** The server is read-only now, or has lost its cluster: another one has taken over, or will. */
+  /** The server is read-only or has lost its cluster, so a failover is under way or complete. */
   private static final Set<Integer> NOT_WRITABLE = Set.of(1047, 1290, 1792, 1836);
 
-  /** The server keeps no more statements. Those of a connection go with it. */
+  /**
+   * The server's limit on prepared statements was reached. Closing a connection frees its
+   * statements.
+   */
   private static final int TOO_MANY_STATEMENTS = 1461;
 
   public SqlFailure(SQLException cause) {
@@ -35,10 +39,10 @@ public final class SqlFailure extends RuntimeException {
   }
 
   /**
-   * What the caller is told: {@link LostRace} if trying again at once can help, {@link StoreAway}
-   * if it can later, else the failure itself.
+   * Translates a failure to {@link LostRace} if an immediate retry may help, or to {@link
+   * StoreAway} if a later one may. Other failures are returned unchanged.
    *
-   * @param undone whether it is sure that nothing of the transaction stands
+   * @param undone whether the transaction is known to have been rolled back
    */
   public static RuntimeException named(RuntimeException failure, boolean undone) {
     Optional<SQLException> cause = cause(failure);
@@ -50,7 +54,7 @@ public final class SqlFailure extends RuntimeException {
         : failure;
   }
 
-  /** Whether the connections that there are to the server are of no more use. */
+  /** Returns whether the pooled connections should be evicted after this failure. */
   public static boolean spent(RuntimeException failure) {
     return cause(failure).filter(SqlFailure::spent).isPresent();
   }

@@ -13,7 +13,7 @@ import org.candour.persistence.row.ColumnTimes;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
-/** Files and their pieces. */
+/** The JDBC repository for attached files and their chunks. */
 public record SqlFiles(Sql sql) implements FileRows {
   private static final String ROWS =
       "select f.*, e.place from attached_file f left join file_entry e"

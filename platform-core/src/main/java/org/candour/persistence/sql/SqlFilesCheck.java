@@ -15,14 +15,17 @@ import org.candour.proof.Fault;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Whether each file that an entry attached is there as it was kept, or was erased. It takes no key:
- * the entry holds the hash of the sealed pieces.
+ * Verifies that every attached file is intact or was erased. It needs no key, because the entry
+ * holds the hash of the encrypted chunks.
  */
 public record SqlFilesCheck(Sql sql, PartnershipId p) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MOST = 50;
 
-  /** An entry that attached a file, with how that is kept; without an id where it is not. */
+  /**
+   * An entry that attached a file, with the file's storage details. The id is blank if the file is
+   * missing.
+   */
   private record Attached(
       String subject,
       long place,
@@ -33,7 +36,7 @@ public record SqlFilesCheck(Sql sql, PartnershipId p) {
       boolean outside,
       boolean erased) {}
 
-  /** The same check with what was found of the files. */
+  /** Returns the report with the findings on files added. */
   public Checked after(Checked record) {
     if (!isKept()) {
       return record;
@@ -71,7 +74,7 @@ public record SqlFilesCheck(Sql sql, PartnershipId p) {
   }
 
   /**
-   * Files came with a later release than some that are saved before they are brought up to date.
+   * Returns whether the file tables exist. A database backed up before an upgrade may predate them.
    */
   private boolean isKept() {
     return !sql.query(
@@ -95,7 +98,7 @@ public record SqlFilesCheck(Sql sql, PartnershipId p) {
         row.getBoolean(8));
   }
 
-  /** What the entry says; bytes that say nothing are found where the journal is checked. */
+  /** Reads the file hash from the entry. Unparseable content is reported by the journal check. */
   private static String sealed(byte[] content) {
     try {
       JsonNode entry = JSON.readTree(content);

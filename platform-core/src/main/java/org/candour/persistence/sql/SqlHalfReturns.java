@@ -13,7 +13,7 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Returns that are saved and not sent. */
+/** The JDBC repository for draft returns and their approvals. */
 public record SqlHalfReturns(Sql sql) implements HalfReturns {
   private static final String ITS =
       " where partnership = ? and subject = ? and review = ? and step = ? and agency = ?";

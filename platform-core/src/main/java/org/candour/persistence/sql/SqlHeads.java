@@ -19,7 +19,7 @@ import org.candour.proof.SignedHead;
 import org.candour.proof.StampedLeaf;
 import org.candour.tenancy.PartnershipId;
 
-/** Signed heads and their leaves. */
+/** The JDBC repository for signed tree heads and their leaves. */
 public record SqlHeads(Sql sql) implements Store.Heads {
   private static final String LEAF =
       "head_leaf (partnership, counter, kind, id, place, hash, entries)";
@@ -91,7 +91,7 @@ public record SqlHeads(Sql sql) implements Store.Heads {
         Octets.of(row.getBytes("entries")));
   }
 
-  /** With the head that first holds it: the query joins {@code signed_head}. */
+  /** Maps a leaf with the first head that includes it. The query must join {@code signed_head}. */
   static StampedLeaf stamped(ResultSet row) throws SQLException {
     return new StampedLeaf(
         row.getLong("counter"), row.getTimestamp("made_at").toInstant(), leaf(row));

@@ -26,9 +26,9 @@ import org.candour.proof.ValueRow;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * What is kept of one partnership's record, read in slices of a few thousand entries on one
- * connection. Its transaction sees one moment, so that a service that goes on writing does not look
- * like a fault.
+ * Reads one partnership's audit trail on one connection, in slices of a few thousand entries. The
+ * transaction sees a consistent snapshot, so concurrent writes do not look like integrity
+ * violations.
  */
 public final class SqlHoldings implements Holdings {
   private static final int SLICE = 3_000;
@@ -52,7 +52,7 @@ public final class SqlHoldings implements Holdings {
     this.journals = counted();
   }
 
-  /** A journal with its last place. */
+  /** A journal with its last sequence number. */
   private record Counted(Journal journal, long last) {}
 
   private List<Counted> counted() {
@@ -123,7 +123,7 @@ public final class SqlHoldings implements Holdings {
     return texts;
   }
 
-  /** No hash stands beside a calendar. */
+  /** Hashes a calendar on reading, because no hash is stored with it. */
   private static Text calendar(int version, Octets body) {
     return new Text(Leaf.ofText(Leaf.Kind.CALENDAR, version, body.sha256()), body);
   }
@@ -136,7 +136,7 @@ public final class SqlHoldings implements Holdings {
     return journals.get(at).last() > SLICE ? slice(journals.get(at)) : several();
   }
 
-  /** The next slice of a long journal. */
+  /** Reads the next slice of a long journal. */
   private List<Part> slice(Counted one) {
     String id = one.journal().id();
     long to = Math.min(read + SLICE, one.last());
@@ -154,7 +154,7 @@ public final class SqlHoldings implements Holdings {
     return List.of(part);
   }
 
-  /** Whole journals, as many as make a slice. */
+  /** Reads as many whole journals as fit in one slice. */
   private List<Part> several() {
     int from = at;
     long entries = 0;

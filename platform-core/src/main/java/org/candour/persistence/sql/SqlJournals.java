@@ -23,7 +23,10 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
-/** Journals. The race for a place is run on the primary key: who comes second is refused by it. */
+/**
+ * The JDBC repository for journals. The primary key resolves concurrent appends: the second writer
+ * of a sequence number gets a duplicate key error.
+ */
 public final class SqlJournals implements Store.Journals {
   private static final String ENTRIES =
       "select s.kind as subject_kind, e.subject, e.place, e.kind, e.format, e.happened_from,"
@@ -182,7 +185,7 @@ public final class SqlJournals implements Store.Journals {
         value.erasedAt().map(ColumnTimes::kept).orElse(null));
   }
 
-  /** One that was begun before is left as it is: its key is taken. */
+  /** Creates the journal's subject row unless it already exists. */
   @Override
   public void begin(PartnershipId p, String subject, String kind) {
     if (begun.add(List.of(p.value(), subject))) {

@@ -12,7 +12,7 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Minutes that are not sent, and for whom minutes wait. */
+/** The JDBC repository for draft minutes and for who must act on them next. */
 public record SqlMinutes(Sql sql) implements MinutesRows {
   private static final String ITS = " where partnership = ? and body = ? and meeting = ?";
 

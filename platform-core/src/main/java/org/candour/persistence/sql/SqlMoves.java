@@ -14,9 +14,8 @@ import org.candour.persistence.row.ColumnTimes;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Cases that are to go by another version of the policy. */
+/** The JDBC repository for migrations of cases to another policy version. */
 public record SqlMoves(Sql sql) implements Moves {
-  /** How many rows are written by one statement. */
   private static final int TOGETHER = 500;
 
   private static String code(State state) {

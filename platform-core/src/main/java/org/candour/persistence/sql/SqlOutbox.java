@@ -16,7 +16,7 @@ import org.candour.persistence.row.ColumnTimes;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** The outbox. Workers pass over each other's rows instead of waiting for them (SKIP LOCKED). */
+/** The JDBC outbox. Workers use SKIP LOCKED so that they do not wait for each other's rows. */
 public record SqlOutbox(Sql sql) implements Outbox {
   private static final String WAITING = "partnership = ? and state = 'waiting' and mail ";
   private static final String FREE = " and (claimed_until is null or claimed_until <= ?)";
@@ -47,7 +47,7 @@ public record SqlOutbox(Sql sql) implements Outbox {
                         row.why(),
                         row.callback()))
             .toList(),
-        " on duplicate key update id = id"); // who was told is told once
+        " on duplicate key update id = id"); // a duplicate notification is ignored
   }
 
   @Override
@@ -74,7 +74,8 @@ public record SqlOutbox(Sql sql) implements Outbox {
   }
 
   /**
-   * A mail that was put together before. Looking for it locks nothing, taking it locks it alone.
+   * Finds a message that has already been assembled. The search takes no locks; only the chosen
+   * message is locked.
    */
   private List<OutboxRow> begun(PartnershipId p, Instant at, String whom) {
     Timestamp now = ColumnTimes.compared(at);
@@ -89,7 +90,7 @@ public record SqlOutbox(Sql sql) implements Outbox {
             row -> row.getString(1),
             List.of(p.value(), now, now));
     for (String mail : mails) {
-      // a mail is called after its first row, which only one worker at a time can lock
+      // a message has the id of its first row, which only one worker at a time can lock
       boolean ours =
           !sql.query(
                   "select id from outbox where partnership = ? and id = ? for update skip locked",
@@ -104,7 +105,9 @@ public record SqlOutbox(Sql sql) implements Outbox {
     return List.of();
   }
 
-  /** As it is by now: somebody may have sent it since it was looked for. */
+  /**
+   * Re-reads and locks the message's rows, since another worker may have sent it after the search.
+   */
   private List<OutboxRow> free(PartnershipId p, String mail, Instant now) {
     return sql
         .query(
@@ -124,7 +127,7 @@ public record SqlOutbox(Sql sql) implements Outbox {
         List.of(p.value(), mail));
   }
 
-  /** All that waits for one person, in a mail that is known by the first of it. */
+  /** Batches one user's pending rows into a message that takes the id of the first. */
   private List<OutboxRow> together(PartnershipId p, Ready ready) {
     return sql
         .query(

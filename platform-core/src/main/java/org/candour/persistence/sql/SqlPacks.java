@@ -14,7 +14,7 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Packs and their files, and notes of one's own. */
+/** The JDBC repository for packs and their generated files. */
 public record SqlPacks(Sql sql) implements Packs {
   private static final String COPY = " where partnership = ? and pack = ? and readers = ?";
 

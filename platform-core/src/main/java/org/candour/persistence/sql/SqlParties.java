@@ -35,7 +35,7 @@ public record SqlParties(Sql sql) implements Store.Parties {
         caseId);
   }
 
-  /** Writes what differs, for an update of the case that then says what was derived. */
+  /** Writes only the differences. The caller then updates the digest on the case row. */
   void derive(PartnershipId p, String caseId, CaseOpenings wanted) {
     write(p, caseId, of(p, caseId), wanted);
   }
@@ -123,7 +123,7 @@ public record SqlParties(Sql sql) implements Store.Parties {
         "");
   }
 
-  /** One line of any of the three tables. */
+  /** A row from any of the three tables. */
   private record Line(String kind, String name, Optional<java.sql.Timestamp> at) {}
 
   @Override

@@ -8,7 +8,7 @@ import org.candour.persistence.row.ColumnTimes;
 
 public record SqlRestores(Sql sql) implements Restores {
 
-  /** Notes one that begins. */
+  /** Records the start of a restore. */
   public void begin(Restore restore, Instant at) {
     sql.update(
         "insert into restored (id, backup_at, restored_at, whole) values (?, ?, ?, false)",
@@ -17,12 +17,12 @@ public record SqlRestores(Sql sql) implements Restores {
         ColumnTimes.kept(at));
   }
 
-  /** It is whole, and waits for the first start after it. */
+  /** Marks the restore as complete. It stays pending until the service next starts. */
   public void whole(Restore restore) {
     sql.update("update restored set whole = true where id = ?", restore.id());
   }
 
-  /** Whether one was cut off. */
+  /** Returns whether a restore was interrupted. */
   public boolean cutOff() {
     return !sql.query("select id from restored where not whole", row -> row.getString(1), List.of())
         .isEmpty();

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.candour.casework.store.Store;
 
-/** Counts by the index of each table, which begins with the partnership and the state. */
+/**
+ * Counts waiting and failed work across partnerships, using each table's (partnership, state)
+ * index.
+ */
 public record SqlTotals(Sql sql) implements Store.Totals {
 
   @Override
@@ -28,7 +31,7 @@ public record SqlTotals(Sql sql) implements Store.Totals {
         "packs", count("pack_copy c on c.partnership = p.partnership and c.state = 'FAILED'"));
   }
 
-  /** A row that names no callback is a mail to a person. */
+  /** Counts outbox rows. A row without a webhook id is an email. */
   private long outbox(String state, String callback) {
     return count(
         "outbox o on o.partnership = p.partnership and o.state = '"

@@ -11,7 +11,7 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Trials of a policy on running cases. */
+/** The JDBC repository for dry runs of a policy against open cases. */
 public record SqlTrials(Sql sql) implements Trials {
   private static final String RUNNING = code(TrialRow.State.RUNNING);
 

@@ -1,6 +1,6 @@
 /**
- * The parts of the port that speak SQL: what every request reads or writes, and what JPA has no
- * words for.
+ * JDBC repositories, for the data that every request reads or writes and for queries that JPA
+ * cannot express.
  */
 @NullMarked
 package org.candour.persistence.sql;

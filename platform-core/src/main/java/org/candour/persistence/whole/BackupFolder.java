@@ -30,11 +30,11 @@ import java.util.zip.GZIPOutputStream;
 import org.candour.proof.PublicKeyOf;
 
 /**
- * A folder with a whole database. What it is made of stands in its manifest, which is written last:
- * without one it was cut off.
+ * A directory holding a full database backup. The manifest is written last, so a backup without one
+ * is incomplete.
  */
 record BackupFolder(Path path, Map<String, String> written) {
-  /** The format of the folder. A later one says another number. */
+  /** The version of the backup format. */
   static final int FORMAT = 1;
 
   static final String ABOUT = "backup.json";
@@ -62,7 +62,7 @@ record BackupFolder(Path path, Map<String, String> written) {
   private static final Pattern LINE = Pattern.compile("([0-9a-f]{64})  ([A-Za-z0-9_./-]{1,200})");
   private static final int SOME = 1 << 16;
 
-  /** A new one, which only its owner may read. */
+  /** Creates a new directory readable only by its owner. */
   static BackupFolder make(Path path) throws IOException, CannotImport {
     Path folder = path.toAbsolutePath().normalize();
     if (Files.exists(folder)) {
@@ -85,7 +85,7 @@ record BackupFolder(Path path, Map<String, String> written) {
     return "rows/" + table + ".jsonl.gz";
   }
 
-  /** A file in it. When it is closed its hash is known. */
+  /** Opens a new file in the backup. Its hash is recorded when it is closed. */
   OutputStream file(String name) throws IOException {
     Path file = path.resolve(name);
     Files.createDirectories(file.resolveSibling("."));
@@ -100,7 +100,7 @@ record BackupFolder(Path path, Map<String, String> written) {
     };
   }
 
-  /** The same, packed as quickly as that goes. */
+  /** Opens a new gzip file at the fastest compression level. */
   OutputStream packed(String name) throws IOException {
     return new GZIPOutputStream(file(name), SOME) {
       {
@@ -115,14 +115,14 @@ record BackupFolder(Path path, Map<String, String> written) {
     }
   }
 
-  /** Writes the manifest: from now on it is whole. */
+  /** Writes the manifest, which marks the backup as complete. */
   void finish() throws IOException {
     StringBuilder manifest = new StringBuilder();
     written.forEach((name, hash) -> manifest.append(hash + "  " + name + "\n"));
     Files.writeString(path.resolve(MANIFEST), manifest, StandardOpenOption.CREATE_NEW);
   }
 
-  /** One that is there: every file is as its manifest says, and there is no other. */
+  /** Opens an existing backup and verifies that it has exactly the files in its manifest. */
   static BackupFolder open(Path path) throws IOException, CannotImport {
     Path folder = path.toAbsolutePath().normalize();
     if (!Files.exists(folder.resolve(MANIFEST))) {
@@ -144,7 +144,7 @@ record BackupFolder(Path path, Map<String, String> written) {
     return backup;
   }
 
-  /** Reads every file again. */
+  /** Re-reads every file and compares its hash with the manifest. */
   void check() throws IOException, CannotImport {
     Set<String> there = new TreeSet<>(names());
     there.remove(MANIFEST);
@@ -182,25 +182,25 @@ record BackupFolder(Path path, Map<String, String> written) {
     try (InputStream in = new DigestInputStream(Files.newInputStream(path.resolve(name)), sha256)) {
       byte[] some = new byte[SOME];
       while (in.read(some) >= 0) {
-        // read on: the digest sees it
+        // reading updates the digest
       }
     }
     return HexFormat.of().formatHex(sha256.digest());
   }
 
-  /** What it says of itself. */
+  /** Returns the backup's metadata. */
   JsonNode about() throws IOException, CannotImport {
     return RowText.read(Files.readString(path.resolve(ABOUT)));
   }
 
-  /** How its seal stands by these keys. */
+  /** Verifies the backup's signature against these keys. */
   WholeSeal.State seal(List<PublicKeyOf> keys) throws IOException, CannotImport {
     Map<String, String> others = new TreeMap<>(written);
     others.remove(ABOUT);
     return WholeSeal.of(about(), others, keys);
   }
 
-  /** The rows of a table, a line each; none where it has no such table. */
+  /** Reads a table's rows, one per line. Empty if the backup has no such table. */
   BufferedReader lines(String table) throws IOException {
     InputStream packed =
         Files.exists(path.resolve(rows(table)))
@@ -209,7 +209,7 @@ record BackupFolder(Path path, Map<String, String> written) {
     return new BufferedReader(new InputStreamReader(packed, StandardCharsets.UTF_8), SOME);
   }
 
-  /** Removes what was written of one that is not to be whole. */
+  /** Deletes an incomplete backup. */
   void remove() {
     try (Stream<Path> files = Files.walk(path)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -1,6 +1,8 @@
 package org.candour.persistence.whole;
 
-/** Why a file is not taken in, in a sentence for whoever asked. */
+/**
+ * Thrown when an import, backup or restore cannot proceed. The message is written for the operator.
+ */
 final class CannotImport extends Exception {
   private static final long serialVersionUID = 1L;
 

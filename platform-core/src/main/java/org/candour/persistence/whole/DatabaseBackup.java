@@ -28,8 +28,9 @@ import org.candour.proof.HeadsFolder;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Writes all that a service has into a folder, beside the running service, as it stands at one
- * moment. What was read is checked as {@code verify} checks it, what was written is read again.
+ * Backs up the whole database to a directory from a consistent snapshot, while the service is
+ * running. The data is verified as by the {@code verify} command, and the written files are read
+ * back.
  */
 public final class DatabaseBackup {
   private static final String DONE = "0";
@@ -47,14 +48,14 @@ public final class DatabaseBackup {
   }
 
   /**
-   * Writes the folder, which must not be there yet, and says what it wrote.
+   * Writes the backup to a new directory and prints a summary.
    *
-   * @param heads the folder with the signed heads outside the database
-   * @param keys the folder for copies of the keys, or {@value KeysFolder#NONE}
-   * @param headsKey where the key is that signs them
-   * @param filesKey where the key is that opens attached files
-   * @return 0 when it was written, 1 when it was and the record is not as it was written, 2 when it
-   *     was not
+   * @param heads the directory with the external copy of the signed tree heads
+   * @param keys the directory for copies of the keys, or {@value KeysFolder#NONE}
+   * @param headsKey the path of the key that signs the heads
+   * @param filesKey the path of the key for attachments
+   * @return 0 on success, 1 if the backup was written but the audit trail is not intact, 2 on
+   *     failure
    */
   public static String run(
       String url,
@@ -91,7 +92,7 @@ public final class DatabaseBackup {
 
   private boolean write(Path heads, KeysFolder keys, Connection other)
       throws IOException, SQLException, CannotImport {
-    heads(heads); // first, so that the database holds each that is in it
+    heads(heads); // first, so that the snapshot contains every copied head
     Sql sql = new Sql(connection);
     Map<String, List<Column>> tables = OwnedTables.all(sql).columns();
     connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
@@ -154,7 +155,10 @@ public final class DatabaseBackup {
     }
   }
 
-  /** In the same transaction, so that what is checked is what was written. */
+  /**
+   * Verifies the audit trails in the same transaction, so the check covers exactly what was
+   * written.
+   */
   private List<Checked> check(Sql sql) {
     HeadsFolder heads = new HeadsFolder(folder.path().resolve(BackupFolder.HEADS));
     return sql

@@ -33,19 +33,19 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.time.Civil;
 
 /**
- * Takes a backup into a database that has nothing in it, by the schema of its time, and brings that
- * up to date. Until all of it is there and was checked, the database says that it is not whole, and
- * no service starts on it.
+ * Restores a backup into an empty database at the backup's schema version, then migrates it. The
+ * database is marked as incomplete, and the service will not start on it, until everything is
+ * loaded and verified.
  */
 public final class DatabaseRestore {
   private static final String DONE = "0";
   private static final String NOT_AS_WRITTEN = "1";
   private static final String NOT_DONE = "2";
 
-  /** Leaves the tables to the release that made the backup, for whoever goes back to it. */
+  /** The option that skips migration, for rolling back to the release that made the backup. */
   public static final String AS_IT_WAS = "as-it-was";
 
-  /** The first schema in which it can stand that a database was restored. */
+  /** The first schema version that can record a restore. */
   private static final int SAYS_SO = 35;
 
   private final Connection connection;
@@ -61,10 +61,11 @@ public final class DatabaseRestore {
   }
 
   /**
-   * Takes it in, and says so or why not. What it is told is what {@link DatabaseBackup#run} is.
+   * Restores the backup and prints the result. The parameters are those of {@link
+   * DatabaseBackup#run}.
    *
-   * @return 0 when it was taken in, 1 when it was and its record is not as it was written, as when
-   *     the backup was made, 2 when it was not
+   * @return 0 on success, 1 if it was restored but the audit trail was already not intact when
+   *     backed up, 2 on failure
    */
   public static String run(
       String url,
@@ -79,9 +80,9 @@ public final class DatabaseRestore {
   }
 
   /**
-   * The same.
+   * Restores the backup, optionally without migrating.
    *
-   * @param how {@value #AS_IT_WAS}, or nothing: the tables are brought up to date
+   * @param how {@value #AS_IT_WAS}, or an empty string to migrate the schema
    */
   public static String run(
       String url,
@@ -135,9 +136,9 @@ public final class DatabaseRestore {
   }
 
   /**
-   * The signed heads that are there are those of the backup, and perhaps more.
+   * Checks that the existing external heads match or extend those in the backup.
    *
-   * @return the partnerships of which the folder knows anything
+   * @return the partnerships that have heads in the directory
    */
   private List<String> headsFit(Path heads) throws IOException, CannotImport {
     List<String> known = new ArrayList<>();
@@ -172,7 +173,10 @@ public final class DatabaseRestore {
     }
   }
 
-  /** Makes room where nothing is but tables, or what a restore left that was cut off. */
+  /**
+   * Drops all tables, provided that the database has no partnerships or holds only an interrupted
+   * restore.
+   */
   private void empty() throws CannotImport, SQLException {
     List<String> tables =
         sql.query(
@@ -226,7 +230,7 @@ public final class DatabaseRestore {
       rows(table.getKey(), table.getValue());
       if (saysSo()) {
         connection.commit();
-      } // else one that is cut off leaves no row, since it could not say so
+      } // otherwise commit once, since this schema cannot mark a restore as incomplete
     }
     connection.commit();
     if (!back) {
@@ -275,7 +279,9 @@ public final class DatabaseRestore {
     }
   }
 
-  /** Whoever changed the backup and its manifest alike is found by the record itself. */
+  /**
+   * Verifies the audit trails, which detects tampering even if the manifest was altered to match.
+   */
   private boolean holds() throws CannotImport, SQLException {
     HeadsFolder heads = new HeadsFolder(backup.path().resolve(BackupFolder.HEADS));
     Set<String> faulty = new TreeSet<>();

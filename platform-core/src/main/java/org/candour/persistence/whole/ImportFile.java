@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** A file with a whole partnership, as it was found. Nothing of it is written to the disk. */
+/** Reads a partnership's export archive without extracting anything to disk. */
 final class ImportFile implements AutoCloseable {
   private static final Set<String> OTHERS =
       Set.of(WholeFile.ABOUT, WholeFile.READ_ME, WholeFile.MANIFEST);
@@ -43,7 +43,7 @@ final class ImportFile implements AutoCloseable {
     }
   }
 
-  /** Every file in it belongs there, and is as the manifest says. */
+  /** Verifies that the archive has only the expected files and that they match the manifest. */
   void check() throws CannotImport, IOException {
     Set<String> found = new TreeSet<>();
     for (ZipEntry entry : zip.stream().collect(Collectors.toList())) {
@@ -79,7 +79,7 @@ final class ImportFile implements AutoCloseable {
     }
   }
 
-  /** Every other file in it with its hash. */
+  /** Returns the manifest: the hash of every other file, by name. */
   Map<String, String> manifest() throws IOException, CannotImport {
     Map<String, String> manifest = new TreeMap<>();
     try (BufferedReader lines = lines(WholeFile.MANIFEST)) {
@@ -98,20 +98,20 @@ final class ImportFile implements AutoCloseable {
     try (InputStream in = new DigestInputStream(zip.getInputStream(zip.getEntry(name)), sha256)) {
       byte[] some = new byte[1 << 16];
       while (in.read(some) >= 0) {
-        // read on: the digest sees it
+        // reading updates the digest
       }
     }
     return HexFormat.of().formatHex(sha256.digest());
   }
 
-  /** What it says of itself. */
+  /** Returns the archive's metadata. */
   JsonNode about() throws IOException, CannotImport {
     try (BufferedReader lines = lines(WholeFile.ABOUT)) {
       return RowText.read(lines.lines().collect(Collectors.joining("\n")));
     }
   }
 
-  /** The tables that it has rows of. */
+  /** Returns the tables that the archive has rows for. */
   List<String> tables() {
     return zip.stream()
         .map(entry -> WholeFile.ROWS.matcher(entry.getName()))

@@ -17,21 +17,21 @@ import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * The two keys of a service: the one that signs the heads of the record, and the one that opens
- * attached files. They are kept apart from a backup, which only says which they are.
+ * The service's two key files: one signs tree heads and the other decrypts attachments. They are
+ * stored apart from a backup, which records only their fingerprints.
  *
- * @param heads where the service has the first
- * @param files where it has the second
+ * @param heads the path of the signing key
+ * @param files the path of the attachment key
  */
 record KeysFolder(Path heads, Path files) {
-  /** In place of a folder: keys are neither copied nor asked for. */
+  /** Passed instead of a directory, so that keys are neither copied nor required. */
   static final String NONE = "no-keys";
 
   private static final String SIGNS = "heads.pem";
   private static final String OPENS = "files.key";
   private static final PartnershipId NOBODY = new PartnershipId("backup");
 
-  /** Which they are, without giving them away. */
+  /** Returns the fingerprints of the keys that exist, by file name. */
   Map<String, String> which() throws IOException {
     Map<String, String> which = new LinkedHashMap<>();
     if (Files.exists(heads)) {
@@ -43,14 +43,17 @@ record KeysFolder(Path heads, Path files) {
     return which;
   }
 
-  /** The key that signs, if it is here. */
+  /** Returns the signing key, if present. */
   Optional<SigningKey> signing() throws IOException {
     return Files.exists(heads)
         ? Optional.of(SigningKey.ofPem(Files.readString(heads)))
         : Optional.empty();
   }
 
-  /** What a seal may be checked by: the key that is here, and the copy in this folder. */
+  /**
+   * Returns the keys trusted for a backup's signature: the installed key and the copy in this
+   * directory.
+   */
   List<PublicKeyOf> trusted(Optional<Path> copies) throws IOException {
     List<PublicKeyOf> all = new ArrayList<>();
     signing().ifPresent(key -> all.add(key.known()));
@@ -70,7 +73,7 @@ record KeysFolder(Path heads, Path files) {
     return Octets.of(FileKeys.read(file).of(NOBODY).getEncoded()).sha256().hex().substring(0, 16);
   }
 
-  /** A folder for copies must not be there yet. */
+  /** Rejects a target directory that already exists. */
   static void refuseTaken(String folder) throws CannotImport {
     if (!folder.equals(NONE) && Files.exists(Path.of(folder))) {
       throw new CannotImport(
@@ -80,7 +83,9 @@ record KeysFolder(Path heads, Path files) {
     }
   }
 
-  /** Copies them into a folder that only its owner may read. False where there is none. */
+  /**
+   * Copies the keys into a directory readable only by its owner. Returns false if there are none.
+   */
   boolean copyTo(Path folder) throws IOException {
     if (which().isEmpty()) {
       return false;
@@ -103,11 +108,10 @@ record KeysFolder(Path heads, Path files) {
   }
 
   /**
-   * Whether the keys that a backup was made with can be put where the service looks for them, or
-   * are there.
+   * Checks that the backup's attachment key is installed or can be installed.
    *
-   * @param from the folder with the copies; empty: they are lost
-   * @param which those of the backup
+   * @param from the directory with the copies; empty if they are lost
+   * @param which the fingerprints recorded in the backup
    */
   void check(Optional<Path> from, JsonNode which) throws IOException, CannotImport {
     String opens = which.path(OPENS).asText();
@@ -138,7 +142,7 @@ record KeysFolder(Path heads, Path files) {
     }
   }
 
-  /** Puts those there that are not there yet. */
+  /** Installs any missing keys from this directory. */
   void takeFrom(Path folder) throws IOException {
     if (!Files.exists(heads) && Files.exists(folder.resolve(SIGNS))) {
       copy(folder.resolve(SIGNS), heads);

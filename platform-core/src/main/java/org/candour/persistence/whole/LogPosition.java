@@ -13,11 +13,11 @@ import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailure;
 
 /**
- * Begins a transaction that sees one moment, and says which place in the server's binary log
- * belongs to it, where one is written: from there the server's own tools go on to the last second.
+ * The binary log position of a consistent snapshot, from which the server's own tools can do
+ * point-in-time recovery.
  *
- * @param place {@code file} and {@code position}, or {@code gtids}, the transactions that it sees;
- *     empty where there is no log, or none that the owner of the tables may ask about
+ * @param place {@code file} and {@code position}, or {@code gtids} for the transactions in the
+ *     snapshot; empty if there is no binary log or the schema owner may not query it
  */
 record LogPosition(Map<String, String> place) {
   private static final int ATTEMPTS = 30;
@@ -25,10 +25,10 @@ record LogPosition(Map<String, String> place) {
   private static final String POSITION = "position";
 
   /**
-   * Begins it on one connection.
+   * Starts a consistent snapshot on the connection and returns its position.
    *
-   * @param other of the same user, to keep everybody from writing for that moment; MySQL alone
-   *     needs it
+   * @param other a second connection of the same user, used to block writes briefly; needed only on
+   *     MySQL
    */
   static LogPosition begin(Connection connection, Connection other, Collection<String> tables)
       throws SQLException {
@@ -41,7 +41,7 @@ record LogPosition(Map<String, String> place) {
       start(connection);
       return new LogPosition(Map.of());
     }
-    // what a transaction did can be seen a little before the server counts it as done
+    // a transaction's changes become visible slightly before the server counts it as executed
     lock(other, tables);
     start(connection);
     Map<String, String> place = now(new Sql(other));
@@ -57,7 +57,7 @@ record LogPosition(Map<String, String> place) {
     }
   }
 
-  /** MariaDB says it of the snapshot itself. */
+  /** Reads the position that MariaDB reports for the snapshot itself. */
   private static Map<String, String> ofSnapshot(Sql sql) {
     Map<String, String> all = new TreeMap<>();
     sql.query(
@@ -69,7 +69,7 @@ record LogPosition(Map<String, String> place) {
         : Map.of(FILE, file, POSITION, all.getOrDefault("binlog_snapshot_position", ""));
   }
 
-  /** Waits for whoever writes just now, and lets others go on between its attempts. */
+  /** Read-locks the tables, using short attempts so that writers can proceed in between. */
   private static void lock(Connection other, Collection<String> tables) throws SQLException {
     String all = tables.stream().map(t -> "`" + t + "` read").collect(Collectors.joining(", "));
     try (Statement statement = other.createStatement()) {
@@ -98,7 +98,7 @@ record LogPosition(Map<String, String> place) {
           },
           List.of());
     } catch (SqlFailure e) {
-      // that takes the right REPLICATION CLIENT; what was executed may be asked by anybody
+      // that needs the REPLICATION CLIENT privilege; any user may read the executed GTIDs
       sql
           .query(
               "select replace(@@global.gtid_executed, '\\n', '')",

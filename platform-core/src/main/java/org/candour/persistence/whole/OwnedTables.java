@@ -10,25 +10,25 @@ import java.util.TreeSet;
 import org.candour.persistence.sql.Sql;
 
 /**
- * The tables in which a partnership has rows, or all there are, with their columns, parents first.
- * They are read from the schema, so that a new table goes along without anybody adding it.
+ * The tables to export or back up, with their columns, parents first. They are read from the
+ * schema, so new tables are included automatically.
  */
 record OwnedTables(Map<String, List<Column>> columns) {
   /**
-   * What goes nowhere else: answers to requests that were sent twice, forms that only the browser
-   * they came from can open, and mails and callbacks, which two services would each send.
+   * Tables left out of an export: stored idempotent responses, saved forms that only their browser
+   * can decrypt, and emails and webhooks that two installations would both send.
    */
   private static final Set<String> STAYS = Set.of("reply", "kept_form", "outbox", "callback");
 
   private static final String SCHEMA = "flyway_schema_history";
 
-  /** The column by which a row is a partnership's. */
+  /** The tenant column. */
   static final String WHOSE = "partnership";
 
-  /** A column. Binary ones are written as digits or as the text that they hold. */
+  /** A column. Binary values are written as hex or as the text they contain. */
   record Column(String name, boolean binary) {}
 
-  /** Those of one partnership. */
+  /** Returns the tables that hold a partnership's data. */
   static OwnedTables of(Sql sql) {
     Map<String, List<Column>> all = columns(sql);
     all.values().removeIf(its -> its.stream().noneMatch(column -> column.name().equals(WHOSE)));
@@ -36,7 +36,7 @@ record OwnedTables(Map<String, List<Column>> columns) {
     return new OwnedTables(parentsFirst(all, parents(sql)));
   }
 
-  /** All but what Flyway keeps of the schema. */
+  /** Returns all tables except Flyway's history. */
   static OwnedTables all(Sql sql) {
     Map<String, List<Column>> all = columns(sql);
     all.remove(SCHEMA);

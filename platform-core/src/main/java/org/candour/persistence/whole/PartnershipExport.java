@@ -34,8 +34,8 @@ import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Writes a whole partnership into a file, row by row, as it stands at one moment. It needs no more
- * rights than the service has, and nothing of the service.
+ * Exports a whole partnership to a file, row by row, from a consistent snapshot. It runs without
+ * the service and needs only the service's grants.
  */
 public final class PartnershipExport {
   private final Connection connection;
@@ -53,11 +53,11 @@ public final class PartnershipExport {
   }
 
   /**
-   * Writes the file, which must not be there yet, and says what it wrote.
+   * Writes the export to a new file and prints a summary.
    *
-   * @param filesKey the key that {@code candour.files.key} names: it opens what people attached
-   * @param headsKey the key that {@code candour.heads.key} names: it seals the file
-   * @return 0 when it was written, 2 when not
+   * @param filesKey the key named by {@code candour.files.key}, which decrypts attachments
+   * @param headsKey the key named by {@code candour.heads.key}, which signs the export
+   * @return 0 on success, 2 on failure
    */
   public static String run(
       String url,
@@ -148,7 +148,7 @@ public final class PartnershipExport {
     return rows;
   }
 
-  /** Readable by its owner only, and never written over another file. */
+  /** Creates the file, readable only by its owner. Never overwrites. */
   private static OutputStream opened(Path file) throws IOException {
     Set<StandardOpenOption> anew =
         EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -159,7 +159,7 @@ public final class PartnershipExport {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
   }
 
-  /** The newest migration there is, by which another installation knows whether it is older. */
+  /** Returns the schema version, which lets another installation tell whether it is too old. */
   static int schema(Sql sql) {
     return sql.query(
             "select max(cast(version as unsigned)) from flyway_schema_history where success = 1",
@@ -181,7 +181,7 @@ public final class PartnershipExport {
     }
   }
 
-  /** A file within the file. When it is closed its hash is in the manifest. */
+  /** Opens a zip entry. Its hash is added to the manifest when it is closed. */
   private OutputStream entry(ZipOutputStream zip, String name) throws IOException {
     MessageDigest sha256 = sha256();
     zip.putNextEntry(new ZipEntry(name));

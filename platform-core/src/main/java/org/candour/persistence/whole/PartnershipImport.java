@@ -32,8 +32,8 @@ import org.candour.proof.PublicKeyOf;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Takes a whole partnership from a file into a database that does not have it: all of it, once its
- * record was found to be as it was written, or nothing.
+ * Imports a whole partnership into a database that does not have it. The import is atomic and
+ * commits only if the audit trail is intact.
  */
 public final class PartnershipImport {
   private static final int HEADS = 500;
@@ -49,18 +49,18 @@ public final class PartnershipImport {
   }
 
   /**
-   * Takes the file in, and says so or why not.
+   * Imports the file and prints the result.
    *
-   * @param heads the folder with the copy of the signed heads outside the database
-   * @return 0 when it was taken in, 2 when not
+   * @param heads the directory with the external copy of the signed tree heads
+   * @return 0 on success, 2 on failure
    */
   public static String run(String url, String user, String password, String file, String heads) {
     return run(url, user, password, file, heads, "");
   }
 
   /**
-   * The same with the key that {@code candour.files.key} names here, by which files that people
-   * attached open from now on.
+   * Imports the file and re-encrypts the attachment keys with this installation's {@code
+   * candour.files.key}.
    */
   public static String run(
       String url, String user, String password, String file, String heads, String filesKey) {
@@ -144,7 +144,7 @@ public final class PartnershipImport {
     }
   }
 
-  /** The keys of files are sealed anew, by the key of the partnership on this installation. */
+  /** Re-encrypts the file keys with the partnership's key on this installation. */
   private void takeKeys(String before, FileKeys here) throws GeneralSecurityException {
     Sql sql = new Sql(connection);
     SecretKey there = new SecretKeySpec(HexFormat.of().parseHex(before), "AES");
@@ -187,7 +187,7 @@ public final class PartnershipImport {
       if (first == null) {
         return 0;
       }
-      // a column that came later than the file has its default in every row
+      // columns added since the export get their default value
       Set<String> known = new TreeSet<>();
       try (BufferedReader again = file.lines(WholeFile.rows(table))) {
         for (String line = again.readLine(); line != null; line = again.readLine()) {
@@ -215,7 +215,9 @@ public final class PartnershipImport {
     return number;
   }
 
-  /** Whoever changed the file and its manifest alike is found by the record itself. */
+  /**
+   * Verifies the audit trail, which detects tampering even if the manifest was altered to match.
+   */
   private void verify(HeadsFolder heads) throws CannotImport, IOException {
     Checked checked =
         PartnershipCheck.of(
@@ -228,7 +230,7 @@ public final class PartnershipImport {
     }
   }
 
-  /** Whether it is known that nothing in it was changed since it was exported. */
+  /** Returns whether the archive's signature proves it unchanged since export. */
   private boolean sealed(JsonNode about) throws CannotImport, IOException {
     List<PublicKeyOf> keys =
         new SqlHoldings(new Sql(connection), new PartnershipId(partnership)).keys();
@@ -242,7 +244,7 @@ public final class PartnershipImport {
     return seal == WholeSeal.State.HOLDS;
   }
 
-  /** The signed heads stand outside the database here too, from the first on. */
+  /** Writes all signed tree heads to this installation's external store. */
   private void keep(HeadsFolder heads) throws IOException {
     SqlHoldings holdings = new SqlHoldings(new Sql(connection), new PartnershipId(partnership));
     List<PublicKeyOf> keys = holdings.keys();

@@ -13,15 +13,17 @@ import org.candour.proof.Octets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row as a line of JSON. Moments are as the database writes them, in UTC. What is kept as bytes
- * is {@code {"text": ...}} where it is text, and {@code {"hex": ...}} where it is not.
+ * Encodes a row as one line of JSON. Timestamps use the database's format, in UTC. Binary values
+ * are {@code {"text": ...}} if they are text and {@code {"hex": ...}} otherwise.
  */
 final class RowText {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TEXT = "text";
   private static final String HEX = "hex";
 
-  /** Hashes and salts are short, and are no text though they may look like it. */
+  /**
+   * Values up to this length are always hex, because a hash or salt may happen to be valid text.
+   */
   private static final int SHORT = 64;
 
   private RowText() {}
@@ -49,7 +51,7 @@ final class RowText {
         .put(text ? TEXT : HEX, text ? octets.utf8() : HexFormat.of().formatHex(bytes));
   }
 
-  /** A line as it was written. */
+  /** Parses one line. */
   static JsonNode read(String line) throws CannotImport {
     try {
       JsonNode read = JSON.readTree(line);
@@ -62,7 +64,7 @@ final class RowText {
     throw new CannotImport("A line in it is no row.");
   }
 
-  /** A value as it goes into its column. */
+  /** Decodes a column's value for insertion. */
   static @Nullable Object value(JsonNode row, Column column) {
     JsonNode value = row.path(column.name());
     if (value.has(TEXT)) {

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.persistence.whole.OwnedTables.Column;
 
-/** The rows of one table, a line of text each. No table has to fit into memory. */
+/** Streams a table's rows to and from JSON lines, so no table has to fit in memory. */
 record TableRows(Connection connection, String table, List<Column> columns) {
-  /** So many rows are sent together, or so many characters of them. */
+  /** The batch limits, in rows and in characters. */
   private static final int TOGETHER = 200;
 
   private static final int LARGE = 1 << 20;
 
-  /** Writes all of them, or those of a partnership, and says how many they are. */
+  /** Writes all rows, or one partnership's, and returns the count. */
   long write(OutputStream out, Optional<String> partnership) throws IOException, SQLException {
     String select =
         "select "
@@ -34,7 +34,7 @@ record TableRows(Connection connection, String table, List<Column> columns) {
     try (PreparedStatement all =
         connection.prepareStatement(
             select, ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY)) {
-      all.setFetchSize(Integer.MIN_VALUE); // the driver's word for: as they come
+      all.setFetchSize(Integer.MIN_VALUE); // tells the MySQL driver to stream rows
       if (partnership.isPresent()) {
         all.setString(1, partnership.get());
       }
@@ -52,7 +52,7 @@ record TableRows(Connection connection, String table, List<Column> columns) {
     return columns.stream().map(c -> "`" + c.name() + "`").collect(Collectors.joining(", "));
   }
 
-  /** Takes rows into the table. */
+  /** Opens a batch inserter for the table. */
   Into into() throws SQLException {
     String places = String.join(", ", Collections.nCopies(columns.size(), "?"));
     return new Into(
@@ -61,7 +61,7 @@ record TableRows(Connection connection, String table, List<Column> columns) {
         columns);
   }
 
-  /** What is sent in batches; the last one by {@link #send}. */
+  /** Inserts rows in batches. Call {@link #send} to flush the last one. */
   static final class Into implements AutoCloseable {
     private final PreparedStatement insert;
     private final List<Column> columns;

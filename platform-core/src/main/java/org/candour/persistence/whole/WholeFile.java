@@ -2,14 +2,14 @@ package org.candour.persistence.whole;
 
 import java.util.regex.Pattern;
 
-/** What a file that holds a whole partnership is made of. */
+/** The layout of a partnership's export archive. */
 final class WholeFile {
-  /** The format of the file. A later one says another number. */
+  /** The version of the archive format. */
   static final int FORMAT = 1;
 
   static final String ABOUT = "partnership.json";
 
-  /** In that file: the key of the partnership, by which those of its files are sealed. */
+  /** The metadata field holding the partnership's key, which encrypts its file keys. */
   static final String FILES_KEY = "filesKey";
 
   static final String READ_ME = "READ-ME.txt";

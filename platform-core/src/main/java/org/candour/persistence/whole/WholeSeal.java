@@ -10,36 +10,38 @@ import org.candour.proof.PublicKeyOf;
 import org.candour.proof.SigningKey;
 
 /**
- * The signature over all that a backup, or a file with a whole partnership, holds, by the key that
- * signs its record. The names of people and the lists are no part of the record: only this tells
- * that somebody changed them, and the manifest alike.
+ * The signature over all contents of a backup or export, made with the key that signs the audit
+ * trail.
+ *
+ * <p>People's names and the projections are outside the audit trail, so only this signature detects
+ * a change to them when the manifest was altered to match.
  */
 final class WholeSeal {
-  /** Where it stands in what the file says of itself. Earlier releases wrote none. */
+  /** The metadata field for the signature. Earlier releases wrote none. */
   private static final String SEAL = "seal";
 
   private static final String BEGINS = "A whole partnership, exported by Candour\n";
 
-  /** Whether the file is as it was exported. */
+  /** The result of verifying the signature. */
   enum State {
     HOLDS,
     BROKEN,
-    /** It has none, or of a key that its record does not know. */
+    /** There is no signature, or its key is unknown. */
     UNKNOWN
   }
 
   private WholeSeal() {}
 
   /**
-   * Writes it into what a file says of itself.
+   * Signs the archive and adds the signature to its metadata.
    *
-   * @param files every other file in it with its hash
+   * @param files the hash of every other file, by name
    */
   static void set(ObjectNode about, Map<String, String> files, SigningKey key) {
     about.put(SEAL, key.known().id() + " " + key.sign(text(about, files)).hex());
   }
 
-  /** How it stands by the keys that the record was signed with. */
+  /** Verifies the signature against the audit trail's signing keys. */
   static State of(JsonNode about, Map<String, String> files, List<PublicKeyOf> keys) {
     String[] seal = about.path(SEAL).asText().split(" ", 2);
     ObjectNode plain = about.deepCopy();

@@ -1,6 +1,6 @@
 /**
- * A whole partnership as a file, and back into a database. Plain JDBC, without the service. Imports
- * the SQL of the store and the check of the record.
+ * Backup and restore of the database, and export and import of a whole partnership. Uses plain JDBC
+ * and runs without the service. Depends on the SQL repositories and audit trail verification.
  */
 @NullMarked
 package org.candour.persistence.whole;

@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 import org.candour.body.Seat;
 import org.candour.rule.Sentence;
 
-/** Every seat of the electorate says aye. Whoever is absent has not said aye. */
+/**
+ * Unanimity: every seat in the electorate must vote in favour. An absence is not a vote in favour.
+ */
 public record AllAye(Electorate electorate) implements Voting {
   @Override
   public VoteVerdict judge(Poll poll) {

@@ -1,6 +1,6 @@
 package org.candour.quorum.vote;
 
-/** How somebody votes. */
+/** A voter's choice. */
 public enum Ballot {
   AYE,
   NO,

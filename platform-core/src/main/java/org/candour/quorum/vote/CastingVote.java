@@ -14,11 +14,11 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /**
- * More than half of those voting, and at a tie the chair settles it.
+ * A majority of those voting, with the chair breaking a tie.
  *
- * @param how whether the chair gives a second vote, or the vote they gave as a member decides
- * @param notOn the kinds of business on which there is no casting vote, with their names
- * @param onlyWhen the cases in which there is one; empty: every case
+ * @param how whether the chair has a second vote or their own vote decides
+ * @param notOn the kinds of business with no casting vote, with their names
+ * @param onlyWhen the cases in which there is a casting vote; empty means all
  */
 public record CastingVote(
     Electorate electorate, How how, Map<String, String> notOn, Optional<Criterion> onlyWhen)
@@ -27,12 +27,12 @@ public record CastingVote(
     notOn = Map.copyOf(notOn);
   }
 
-  /** A casting vote in every case. */
+  /** Creates a rule with a casting vote in all cases. */
   public CastingVote(Electorate electorate, How how, Map<String, String> notOn) {
     this(electorate, how, notOn, Optional.empty());
   }
 
-  /** How the chair settles a tie. A document that only says "casting vote" can mean either. */
+  /** How the chair breaks a tie. "Casting vote" in a source document can mean either. */
   public enum How {
     SECOND_VOTE,
     OWN_VOTE
@@ -53,12 +53,12 @@ public record CastingVote(
         : settled(poll, first, casting);
   }
 
-  /** Whether the chair may give a vote beside their own when this business ties in such a case. */
+  /** Returns whether the chair has a second vote on a tie, for this business and these facts. */
   public boolean givesSecondVote(Optional<String> business, Facts facts) {
     return how == How.SECOND_VOTE && business.map(notOn::get).isEmpty() && notIn(facts).isEmpty();
   }
 
-  /** Why there is none in a case with these facts. */
+  /** Explains why these facts rule out a casting vote; empty if they do not. */
   private Optional<String> notIn(Facts facts) {
     return onlyWhen
         .filter(c -> !c.readsErased(facts))
@@ -82,7 +82,7 @@ public record CastingVote(
     return verdict.cast().stream().filter(c -> c.ballot() == ballot).count();
   }
 
-  /** Why nobody has a casting vote on this item. */
+  /** Explains why there is no casting vote on this item; empty if there is one. */
   private Optional<String> none(Poll poll) {
     Optional<String> business = poll.business().map(notOn::get);
     if (business.isPresent()) {

@@ -8,29 +8,29 @@ import org.candour.body.Seat;
 import org.candour.quorum.Headcount;
 
 /**
- * Who may vote: those in voting seats, or those of them whose seat carries a tag.
+ * Who may vote: the holders of voting seats, optionally only those with a tag.
  *
- * @param label plural, for a sentence: "responsible authorities", "members"
- * @param inRoomOnly votes of people who take part remotely are not recorded
+ * @param label a plural for use in sentences, such as "responsible authorities" or "members"
+ * @param inRoomOnly whether the votes of remote attendees are ignored
  */
 public record Electorate(Optional<String> seatTag, String label, boolean inRoomOnly) {
 
-  /** Every voting member, in the room or not. */
+  /** Returns all voting members, including remote ones. */
   public static Electorate members() {
     return new Electorate(Optional.empty(), "members", false);
   }
 
-  /** Voting seats that carry a tag. */
+  /** Returns the voting seats with this tag. */
   public static Electorate seats(String tag, String label) {
     return new Electorate(Optional.of(tag), label, false);
   }
 
-  /** The same electorate, voting in the room only. */
+  /** Returns a copy restricted to those in the room. */
   public Electorate inTheRoom() {
     return new Electorate(seatTag, label, true);
   }
 
-  /** Those of these seats that have a vote here. */
+  /** Filters these seats to those in the electorate. */
   public List<Seat> of(List<Seat> seats) {
     return seats.stream()
         .filter(Seat::votes)

@@ -4,18 +4,21 @@ import org.candour.quorum.Bar;
 import org.candour.quorum.SeatClass;
 
 /**
- * One hurdle that a vote must clear.
+ * One threshold that a vote must reach.
  *
- * @param of whose votes it counts
- * @param byWeight whether it adds up the weights of the votes and not the people
+ * @param of the seats whose votes it counts
+ * @param byWeight whether it sums vote weights instead of counting people
  */
 public record Hurdle(Bar bar, SeatClass of, boolean byWeight) {
-  /** "at least two thirds of the weight". */
+  /** Describes the threshold, such as "at least two thirds of the weight". */
   public String words() {
     return bar.words() + " of " + what();
   }
 
-  /** "the weight", "the people", "the people in seats of the statutory partners". */
+  /**
+   * Describes what is counted: "the weight", "the people", "the people in seats of the statutory
+   * partners".
+   */
   String what() {
     String noun = byWeight ? "the weight" : "the people";
     return of.tag().isEmpty() ? noun : noun + " in " + of.words();

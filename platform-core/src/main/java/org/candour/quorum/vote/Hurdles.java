@@ -9,11 +9,11 @@ import org.candour.body.Seat;
 import org.candour.rule.Sentence;
 
 /**
- * Carried only when every hurdle is cleared, such as two thirds of the weight and half of the
- * people. A person has one vote, in one seat, and it weighs what that seat weighs.
+ * A voting rule with several thresholds that must all be met, such as two thirds of the weight and
+ * half of the people. Each person votes once, in one seat, with that seat's weight.
  *
- * @param weights by seat; a seat that is not named weighs 1
- * @param among of whom each share is taken; an absence counts against only among the electorate
+ * @param weights the weight by seat; the default is 1
+ * @param among the base of each share; absences count against only if it is the whole electorate
  */
 public record Hurdles(
     Electorate electorate, Map<String, Integer> weights, Majority.Among among, List<Hurdle> hurdles)
@@ -23,7 +23,7 @@ public record Hurdles(
     hurdles = List.copyOf(hurdles);
   }
 
-  /** What is counted: so many people of one seat. */
+  /** A number of people in one seat. */
   private record Share(String seat, Set<String> tags, int people) {}
 
   @Override
@@ -55,7 +55,7 @@ public record Hurdles(
         + (cleared(hurdle, ayes, all) ? " was needed." : " is needed.");
   }
 
-  /** How much everybody who could vote comes to, if every seat were filled and present. */
+  /** Returns the hurdle's total if every seat were filled and present. */
   public int most(List<Seat> seats, Hurdle hurdle) {
     return sum(hurdle, electorate(seats));
   }
@@ -100,7 +100,7 @@ public record Hurdles(
         .orElse(Set.of());
   }
 
-  /** Whoever has voted is in the seat they voted in, anybody else in their first. */
+  /** Counts those present: voters in the seat they voted in, and others in their first seat. */
   private static List<Share> present(Tally tally, Poll poll) {
     Stream<Share> silent =
         tally.counted().heads().stream()

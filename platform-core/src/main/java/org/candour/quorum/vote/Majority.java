@@ -3,19 +3,19 @@ package org.candour.quorum.vote;
 import org.candour.rule.Sentence;
 
 /**
- * More than half say aye.
+ * A simple majority: more than half vote in favour.
  *
- * @param among of whom more than half is taken
+ * @param among the base of the majority
  */
 public record Majority(Electorate electorate, Among among) implements Voting {
 
-  /** Of whom the half is taken. */
+  /** The base of the majority. */
   public enum Among {
-    /** Those who vote for or against; an abstention is left out. */
+    /** Those voting for or against; abstentions are ignored. */
     VOTING("of those voting"),
-    /** Those present who may vote; an abstention is not an aye. */
+    /** Those present who may vote; abstentions count against. */
     PRESENT("of those present who may vote"),
-    /** The membership; neither an abstention nor an absence is an aye. */
+    /** The whole membership; abstentions and absences count against. */
     ELECTORATE("of the membership");
 
     private final String words;

@@ -9,7 +9,7 @@ import org.candour.quorum.NotCounted;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
-/** Whether a vote may be cast, and if not why, by name. */
+/** Checks whether a vote may be cast and, if not, gives a reason that names the voter. */
 record MayVote(Headcount counted, Poll poll) {
 
   Optional<Reason> reason(Vote vote, Set<PersonId> voted) {

@@ -8,13 +8,13 @@ import org.candour.criteria.Facts;
 import org.candour.tenancy.PersonId;
 
 /**
- * What a voting rule judges.
+ * The input to a voting rule.
  *
- * @param seats the seats of the body that exist for the case, filled or not: the membership
- * @param present who is there for this item
- * @param chair who took the chair, where that is recorded
- * @param business the kind of business the item is, where it is named
- * @param facts what is known of the case that the item is about
+ * @param seats the membership: the body's seats that apply to the case, filled or not
+ * @param present the attendees for this item
+ * @param chair the chair, if recorded
+ * @param business the item's kind of business, if it has one
+ * @param facts the facts of the item's case
  */
 public record Poll(
     List<Seat> seats,
@@ -29,7 +29,7 @@ public record Poll(
     votes = List.copyOf(votes);
   }
 
-  /** A poll on no case in particular. */
+  /** Creates a poll with no case facts. */
   public Poll(
       List<Seat> seats,
       List<Attendee> present,
@@ -39,7 +39,7 @@ public record Poll(
     this(seats, present, votes, chair, business, Facts.none());
   }
 
-  /** A poll of no kind of business in particular, of which nobody recorded who chaired. */
+  /** Creates a poll on general business with no recorded chair. */
   public Poll(List<Seat> seats, List<Attendee> present, List<Vote> votes) {
     this(seats, present, votes, Optional.empty(), Optional.empty());
   }

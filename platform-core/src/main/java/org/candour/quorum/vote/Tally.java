@@ -11,7 +11,7 @@ import org.candour.rule.Reason;
 import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
-/** The votes of one poll, counted: who may vote, how they did, and which votes are refused. */
+/** The count of one poll: who may vote, how they voted and which votes were refused. */
 record Tally(Headcount counted, Map<PersonId, Cast> cast, List<Reason> refused) {
 
   static Tally of(Electorate electorate, Poll poll) {
@@ -50,7 +50,7 @@ record Tally(Headcount counted, Map<PersonId, Cast> cast, List<Reason> refused) 
         counted.heads().stream().filter(head -> !cast.containsKey(head.seats().get(0).person())));
   }
 
-  /** "3 for, 1 against (A Name), 1 abstained." */
+  /** Summarises the count, such as "3 for, 1 against (A Name), 1 abstained." */
   String counts() {
     List<String> against = names(Ballot.NO);
     String who = against.isEmpty() ? "" : " (" + Sentence.and(against) + ")";

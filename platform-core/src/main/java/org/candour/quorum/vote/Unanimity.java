@@ -4,8 +4,8 @@ import java.util.List;
 import org.candour.rule.Sentence;
 
 /**
- * Agreement of all voting seats present. One disagreement takes the matter up; it is not voted
- * down. An abstention, or no answer yet, is neither agreement nor disagreement.
+ * Requires the agreement of all voting members present. One vote against escalates the matter
+ * instead of rejecting it. An abstention or missing vote is neither agreement nor disagreement.
  */
 public record Unanimity(Electorate electorate) implements Voting {
   @Override

@@ -2,17 +2,17 @@ package org.candour.quorum.vote;
 
 import org.candour.tenancy.PersonId;
 
-/** A vote as handed in: by whom, in which seat. */
+/** A vote as submitted, with the voter and their seat. */
 public record Vote(PersonId person, String seat, Ballot ballot) {
-  /** Stands where a vote names its seat, for the chair's second vote. No seat has this id. */
+  /** The pseudo seat id of the chair's second vote. No real seat has this id. */
   static final String CASTING = "casting vote";
 
-  /** The chair's second vote, which settles a tie where the rule gives one. */
+  /** Creates the chair's second vote, which breaks a tie if the rule allows one. */
   public static Vote casting(PersonId chair, Ballot ballot) {
     return new Vote(chair, CASTING, ballot);
   }
 
-  /** Whether it is a second vote of the chair. */
+  /** Returns whether this is the chair's second vote. */
   public boolean settlesTie() {
     return seat.equals(CASTING);
   }

@@ -4,11 +4,11 @@ import java.util.List;
 import org.candour.rule.Reason;
 
 /**
- * What the votes came to.
+ * The result of a vote.
  *
  * @param cast the votes that count
- * @param notVoted those here who could have voted and have not, by name
- * @param refused one reason for each vote that may not be cast
+ * @param notVoted the names of eligible attendees who have not voted
+ * @param refused a reason for each invalid vote
  */
 public record VoteVerdict(
     State state, String says, List<Cast> cast, List<String> notVoted, List<Reason> refused) {
@@ -18,17 +18,19 @@ public record VoteVerdict(
     refused = List.copyOf(refused);
   }
 
-  /** How it stands. */
   public enum State {
     CARRIED,
     NOT_CARRIED,
-    /** Agreement was asked for and somebody disagrees: it goes up, it is not voted down. */
+    /**
+     * Unanimity was required and a member disagrees, so the matter is escalated rather than
+     * rejected.
+     */
     DISAGREEMENT,
-    /** The framework does not say how this is settled. */
+    /** The framework sets no voting rule. */
     NOT_SET
   }
 
-  /** Who voted against. */
+  /** Returns the votes against. */
   public List<Cast> dissent() {
     return cast.stream().filter(c -> c.ballot() == Ballot.NO).toList();
   }

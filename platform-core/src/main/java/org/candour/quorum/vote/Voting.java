@@ -3,21 +3,18 @@ package org.candour.quorum.vote;
 import java.util.Map;
 
 /**
- * How a body settles an item. One vote a seat; a person in two seats has one; dissent is kept and
- * named.
+ * A rule for how a body decides an item. Each seat has one vote, a person in two seats votes once,
+ * and dissent is recorded by name.
  */
 public sealed interface Voting
     permits Majority, CastingVote, Hurdles, AllAye, Unanimity, VotingNotSet {
-  /**
-   * What the votes come to. Votes that may not be cast are left out of the count and refused by
-   * name.
-   */
+  /** Evaluates the poll. Invalid votes are left out of the count and refused with a reason. */
   VoteVerdict judge(Poll poll);
 
-  /** What it asks for, in words. */
+  /** Describes the rule. */
   String words();
 
-  /** What a vote weighs, by seat, where votes have weights; a seat that is not named weighs 1. */
+  /** Returns the vote weights by seat, if any. The default weight is 1. */
   default Map<String, Integer> weights() {
     return Map.of();
   }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.candour.rule.Sentence;
 
 /**
- * The framework does not say how the body settles an item. Votes are kept and named all the same. A
- * recommendation binds only once the partnership has adopted it.
+ * The framework sets no voting rule. Votes are still recorded by name. A recommended rule is
+ * enforced only once the partnership adopts it.
  */
 public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implements Voting {
   private static final String NOT_SET = "How this body decides is not set by this framework.";
 
-  /** Not set, and nothing recommended. */
+  /** Returns an unset rule with no recommendation. */
   public static VotingNotSet silent() {
     return new VotingNotSet(Optional.empty(), false);
   }

@@ -1,4 +1,4 @@
-/** Who votes, how votes are counted, and what they come to. */
+/** Voting rules: who may vote, how votes are counted and whether a motion is carried. */
 @NullMarked
 package org.candour.quorum.vote;
 

@@ -14,9 +14,9 @@ import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A message to another program")
+@DisplayName("A webhook message")
 class CallbackSecretTest {
-  /** The example that libraries for Standard Webhooks are tested with. */
+  /** Uses the test vector of the Standard Webhooks libraries. */
   private static final CallbackSecret KNOWN =
       new CallbackSecret(Octets.of(Base64.getDecoder().decode("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")));
 

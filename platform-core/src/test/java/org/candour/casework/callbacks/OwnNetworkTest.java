@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All of it is decided by values: nothing is looked up, and nothing connected to. */
-@DisplayName("The network of the service itself")
+/** Tests the SSRF guard on values alone, with no DNS lookups or connections. */
+@DisplayName("The SSRF guard")
 class OwnNetworkTest {
   private static final OwnNetwork NETWORK = new OwnNetwork(Set.of("cases.internal", "127.0.0.1"));
 

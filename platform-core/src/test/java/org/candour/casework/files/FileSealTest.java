@@ -11,7 +11,7 @@ import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A sealed piece of a file")
+@DisplayName("An encrypted file chunk")
 class FileSealTest {
   private static final FileKeys KEYS = new FileKeys(Octets.of(new byte[32]));
   private static final SecretKey KENT = KEYS.of(new PartnershipId("kent"));

@@ -11,21 +11,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Speaks as a ClamAV daemon does, and finds one word. */
+/** A fake ClamAV daemon that reports one marker word as a virus. */
 public final class ScannerServer implements AutoCloseable {
-  /** What it finds. */
+  /** The marker word that is reported as a virus. */
   public static final String HARMFUL = "harmful-word";
 
   private final ServerSocket server;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
-  /** On a free port of this computer. */
+  /** Starts the server on a free local port. */
   public ScannerServer() throws IOException {
     this.server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     var unused = thread.submit(this::serve);
   }
 
-  /** How to reach it. */
+  /** Returns a client for this server. */
   public Scanner scanner() {
     return new Scanner(
         InetSocketAddress.createUnresolved(
@@ -37,7 +37,7 @@ public final class ScannerServer implements AutoCloseable {
       try (Socket one = server.accept()) {
         answer(new DataInputStream(one.getInputStream()), one.getOutputStream());
       } catch (IOException gone) {
-        // whoever asked has hung up, or the server was closed
+        // The client disconnected or the server was closed.
       }
     }
   }

@@ -298,7 +298,7 @@ class JournalFormatTest {
     assertEquals(content, JournalFormat.read(JournalFormat.write(content), JournalFormat.NUMBER));
   }
 
-  /** As they were written before bodies settled disagreements at their meetings. */
+  /** Covers the stored form that has no meeting field. */
   @Test
   void of_a_disagreement_without_a_meeting_read_as_resting_on_none() {
     for (Happening what :

@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What is due is written")
+@DisplayName("A deadline is stored")
 class JournalWriterTest {
   @Test
   void by_the_entry_it_is_counted_from_and_its_moment() {

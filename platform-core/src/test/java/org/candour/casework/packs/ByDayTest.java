@@ -9,7 +9,7 @@ import org.candour.printing.Passage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What several agencies tell, by day")
+@DisplayName("A merged chronology of several agencies")
 class ByDayTest {
   private static ByDay.Line line(String day, String agency) {
     return new ByDay.Line(
@@ -31,7 +31,7 @@ class ByDayTest {
         List.of("", "", "Gap: nobody tells anything of the 29 days before."),
         marks(
             line("2026-01-01", "Police"),
-            line("2026-01-30", "Police"), // 28 days between
+            line("2026-01-30", "Police"), // a gap of 28 days
             line("2026-03-01", "Police")));
   }
 

@@ -11,7 +11,7 @@ import org.candour.casework.command.StoredNames;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What somebody wanted who was refused")
+@DisplayName("A refused command")
 class WantedTest {
 
   @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A reference is understood")
+@DisplayName("A case reference is recognised")
 class TypedReferenceTest {
   private static final TypedReference OURS = new TypedReference(List.of("MK", "Mid Kent"));
 

@@ -34,8 +34,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The Director and the police say how grave a case is, and neither sees the other's view first. */
-@DisplayName("Two who decide blind to each other")
+/**
+ * The Director and the police each assess how serious a case is, and neither sees the other's view
+ * beforehand.
+ */
+@DisplayName("Two mutually blind decisions")
 public class VisibilityTest {
   private static final Owner POLICE = new Owner.HolderOf("inspector", "the Inspector");
 
@@ -44,7 +47,7 @@ public class VisibilityTest {
           Story.blank(Northshire.version(1, day("Thu 1 Jan 2026"), blind()), "Mon 2 Mar 2026 9:00"),
           false);
 
-  /** A version run by the holder of this post. */
+  /** A version in which the holder of this post is the business unit. */
   public static Framework runBy(String post, int version, String from) {
     return Northshire.tagged(
         Northshire.version(version, day(from), blind()), Map.of(post, "business-unit"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Nothing happens before what it rests on")
+@DisplayName("An event cannot precede an event it depends on")
 class DateOrderTest {
   private final Story returned = Story.referred().returned().on("Wed 11 Mar 2026 14:00");
   private final Story decided = Story.referred().decided("review");

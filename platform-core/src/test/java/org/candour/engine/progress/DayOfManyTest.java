@@ -16,7 +16,7 @@ import org.candour.time.WorkingDays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Which day of how many it is")
+@DisplayName("Progress shown as day n of m")
 class DayOfManyTest {
   private static final LocalDate MONDAY = LocalDate.of(2026, 1, 5);
   private static final WorkingCalendar CALENDAR =

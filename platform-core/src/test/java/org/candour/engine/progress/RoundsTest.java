@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A duty that comes round while a review is live")
+@DisplayName("A duty that recurs while a review is live")
 class RoundsTest {
   private final Story monthly = story(false);
   private final Story rolling = story(true);

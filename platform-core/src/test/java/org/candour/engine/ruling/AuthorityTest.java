@@ -28,11 +28,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Who runs or scrutinises a partnership goes by its framework of today")
+@DisplayName("The current framework determines the business unit and the scrutineer")
 class AuthorityTest {
   private static final On BEFORE = new On(day("Fri 27 Feb 2026"));
 
-  /** The Director ran it until March, the Business Manager does since. */
+  /** The Director was the business unit until March, and the Business Manager has been since. */
   private static final History HANDED_OVER =
       new History(
           List.of(

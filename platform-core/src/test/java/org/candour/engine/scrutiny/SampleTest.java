@@ -38,7 +38,10 @@ class SampleTest {
   private static final List<String> FIVE_CASES = List.of(FOUR, ONE, FIVE, TWO, THREE);
   private static final String SEED = "48213377";
 
-  /** Made without this code: {@code printf '%s %s' SEED REFERENCE | sha256sum}. */
+  /**
+   * Expected values were computed independently with {@code printf '%s %s' SEED REFERENCE |
+   * sha256sum}.
+   */
   @ParameterizedTest
   @CsvSource({
     "48213377, NS-2026-0001, 71fd3c91768c44b313032a4f9bde231f73a19860e4b124144f3a3ec35a002071",
@@ -57,7 +60,7 @@ class SampleTest {
     assertEquals(List.of(ONE, THREE, FOUR), new Sample("audit-2026", 3).of(FIVE_CASES));
   }
 
-  /** {@code printf '%s\n' REFERENCES | LC_ALL=C sort | sha256sum}. */
+  /** The expected value is {@code printf '%s\n' REFERENCES | LC_ALL=C sort | sha256sum}. */
   @Test
   void knows_its_population_by_a_number_of_its_own() {
     assertEquals(
@@ -114,7 +117,10 @@ class SampleTest {
     assertEquals(200, samples.size());
   }
 
-  /** Each of 40 cases is among 10 in a quarter of 4,000 samples, give or take five deviations. */
+  /**
+   * Drawing 10 of 40 cases 4,000 times selects each case a quarter of the time, within five
+   * standard deviations.
+   */
   @Test
   void favours_no_case() {
     Map<String, Integer> times = new HashMap<>();
@@ -152,7 +158,7 @@ class SampleTest {
     assertFalse(Sample.isSeed(seed));
   }
 
-  /** The invented case was referred on 2 March 2026 for a rapid review. */
+  /** The fictional case was referred on 2 March 2026 for a rapid review. */
   @Nested
   @DisplayName("is drawn from a case")
   class Is_drawn_from {

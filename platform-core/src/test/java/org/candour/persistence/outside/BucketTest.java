@@ -45,7 +45,7 @@ class BucketTest {
     return new Bucket(address, "eu-west-2", "candour", secret);
   }
 
-  /** Answers as such a store does, to whoever signs with the word "secret". */
+  /** Responds like an S3 store to requests signed with the key "secret". */
   private void answer(HttpExchange one) throws IOException {
     byte[] body = one.getRequestBody().readAllBytes();
     String stamp = one.getRequestHeaders().getFirst("x-amz-date");
@@ -84,7 +84,7 @@ class BucketTest {
   @Test
   void keeps_pieces_by_partnership_file_and_number_until_they_are_removed() throws IOException {
     Bucket bucket = bucket("secret");
-    failing = 2; // which is tried again
+    failing = 2; // these failures are retried
     bucket.put(KENT, "f1", 0, PIECE);
     assertEquals("[/files/kent/f1/0]", kept.keySet().toString());
     assertEquals(PIECE, bucket.get(KENT, "f1", 0));
@@ -100,7 +100,7 @@ class BucketTest {
     assertThrows(IOException.class, () -> bucket("secret").put(KENT, "f1", 0, PIECE));
   }
 
-  /** The example of the makers of the signature, with the headers that are signed here. */
+  /** Uses the AWS Signature Version 4 example, with the headers that this client signs. */
   @Test
   void is_signed_the_same_for_the_same_moment() {
     Map<String, String> headers =

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("Lists of cases hold those that open for whoever asks")
+@DisplayName("Case lists contain the cases that the caller can access")
 class OpenCasesTest {
   private static final String REVIEW = TestStore.due("r", TestStore.NOW).review().orElseThrow();
   private static final LocalDate TODAY = TestStore.ALL.day();
@@ -71,7 +71,9 @@ class OpenCasesTest {
         List.of(new PartyRow("agency:police", Optional.empty())), Set.of(person), Map.of());
   }
 
-  /** How many cases and due rows are in somebody's lists, and that pages and totals agree. */
+  /**
+   * Counts the cases and deadline rows in a user's lists, asserting that pages and totals agree.
+   */
   private static long listed(TestStore db, OpenTo to) {
     PageOfCases page = db.get(tx -> tx.cases().list(db.here(), to, CaseFilter.all(), 1));
     assertEquals(page.rows().size(), page.total());

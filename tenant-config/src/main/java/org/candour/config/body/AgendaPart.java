@@ -12,7 +12,9 @@ import org.candour.config.part.PartContext;
 import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 
-/** Reads what stands on the agenda of a body: in every meeting, or in those of certain months. */
+/**
+ * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
+ */
 final class AgendaPart {
   private final PartContext known;
 

@@ -9,7 +9,7 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 import org.candour.quorum.Bar;
 
-/** Reads how much is enough: {@code at least} or {@code more than} a number or a share. */
+/** Parses a threshold: {@code at least} or {@code more than} a number or a share. */
 final class BarText {
   private static final Pattern SHARE = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,2})");
   private final PartContext known;
@@ -18,7 +18,6 @@ final class BarText {
     this.known = known;
   }
 
-  /** The bar that a section sets. */
   Bar bar(Section section) {
     Optional<Node.Text> more = section.maybe("more than");
     Optional<Node.Text> least =
@@ -33,7 +32,10 @@ final class BarText {
     return more.or(() -> least).flatMap(text -> of(text, more.isPresent())).orElse(Bar.number(1));
   }
 
-  /** Whether a text is a share and not a number. */
+  /**
+   * Returns whether the text is a share ({@code all}, {@code half} or a fraction) rather than a
+   * number.
+   */
   static boolean isShare(Node.Text text) {
     return text.text().equals("all")
         || text.text().equals("half")

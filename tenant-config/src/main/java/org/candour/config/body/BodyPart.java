@@ -17,7 +17,7 @@ import org.candour.framework.Business;
 import org.candour.framework.Constitution;
 import org.candour.rule.Rule;
 
-/** Reads a body: its seats, who chairs it, its quorum and how it settles an item. */
+/** Parses a body: its seats, chair, quorum and voting method. */
 public final class BodyPart {
   private final PartContext known;
 
@@ -57,7 +57,7 @@ public final class BodyPart {
     return new VotingPart(known, ids(body, "seats").keySet(), ids(body, "business"));
   }
 
-  /** The ids below a key, with their names. */
+  /** Returns the names of the entries under a key, by id. */
   private static Map<String, String> ids(Section body, String key) {
     return body.node(key)
         .filter(Node.Keys.class::isInstance)

@@ -26,7 +26,7 @@ import org.candour.config.tree.Section;
 import org.candour.criteria.Criterion;
 import org.candour.rule.Rule;
 
-/** Reads who chairs a body. It must be said, even when the framework sets nothing. */
+/** Parses who chairs a body. The key is required, even if its value is "not set". */
 final class ChairPart {
   private final PartContext known;
   private Optional<Rule> rule = Optional.empty();
@@ -42,7 +42,10 @@ final class ChairPart {
     return chair;
   }
 
-  /** The rule of the chair just read: its own, else that of the body; none where it is not set. */
+  /**
+   * Returns the rule of the chair last parsed, falling back to the body's. Empty if the chair is
+   * not set.
+   */
   Optional<Rule> rule(Rule ofBody) {
     return set ? rule.or(() -> Optional.of(ofBody)) : Optional.empty();
   }
@@ -66,7 +69,7 @@ final class ChairPart {
         : both;
   }
 
-  /** The vice-chair is a post, or whoever sits for an agency. */
+  /** Parses the vice-chair, which is either a post or an agency's representative. */
   private ChairRule vice(Section section) {
     return section
         .needed("vice")
@@ -124,7 +127,7 @@ final class ChairPart {
         : new ChairRotates(turns, every, since, ends, passes);
   }
 
-  /** A turn goes to an agency or to a post. */
+  /** Parses one turn of a rotating chair: an agency or a post. */
   private ChairTurn turn(Node.Text id) {
     return known.names().has(Name.POST, id.text())
         ? ChairTurn.ofPost(id.text())

@@ -10,7 +10,7 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 import org.candour.rule.Rule;
 
-/** Reads what an appointment asks: who is excluded, what must be declared, who makes it. */
+/** Parses the conditions of an appointment: exclusions, required declarations and who appoints. */
 public final class EligibilityPart {
   private final PartContext known;
 

@@ -13,7 +13,7 @@ import org.candour.quorum.vote.Electorate;
 import org.candour.quorum.vote.Hurdle;
 import org.candour.quorum.vote.Hurdles;
 
-/** Reads weighted votes and the hurdles they must clear. */
+/** Parses weighted voting: the weight of each seat and the thresholds that a vote must reach. */
 final class HurdlePart {
   private final PartContext known;
   private final Set<String> seats;

@@ -11,7 +11,7 @@ import org.candour.config.part.WordSet;
 import org.candour.config.tree.Section;
 import org.candour.rule.Rule;
 
-/** Reads how often a body meets: one rule, or a list of them. */
+/** Parses how often a body meets, given as one rule or a list of rules. */
 final class MeetingsPart {
   private final PartContext known;
 

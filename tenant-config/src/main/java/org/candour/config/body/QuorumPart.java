@@ -24,11 +24,11 @@ import org.candour.quorum.Together;
 import org.candour.rule.Rule;
 
 /**
- * Reads the quorum of a body: who must be there, or that the framework sets none, perhaps with a
+ * Parses a body's quorum: either the required attendance, or "not set" with an optional
  * recommendation.
  */
 final class QuorumPart {
-  /** Of whom a number is, where it is the agencies that are counted. */
+  /** The value of {@code of} that counts distinct agencies instead of people. */
   private static final String AGENCIES = "different agencies";
 
   private final PartContext known;
@@ -38,12 +38,12 @@ final class QuorumPart {
     this.known = known;
   }
 
-  /** The rule of the quorum that was read; empty when none is set. */
+  /** Returns the rule of the parsed quorum; empty if none is set. */
   Optional<Rule> rule() {
     return rule;
   }
 
-  /** The quorum of a kind of business, where it has one of its own. */
+  /** Parses the quorum for a kind of business, if it has its own. */
   Optional<Quorum> ofBusiness(Section business) {
     return business.in("quorum", this::ruled);
   }
@@ -91,7 +91,7 @@ final class QuorumPart {
     return parts(section, remote);
   }
 
-  /** What a section asks for; several things at once must all be met. */
+  /** Parses the requirements in a section. If there are several, all must be met. */
   private Quorum parts(Section section, Remote remote) {
     List<Quorum> parts = new ArrayList<>();
     List<Party> parties = section.texts("each of").stream().map(this::party).toList();
@@ -154,7 +154,10 @@ final class QuorumPart {
     return Party.seat(seats.tag(id), seats.called(id));
   }
 
-  /** The sentence can be read two ways, so which one is taken must be said. */
+  /**
+   * Parses {@code of whom at most}. The phrase is ambiguous, so {@code share is} must state the
+   * interpretation.
+   */
   private Quorum capped(Section section, int count, Remote remote) {
     Optional<Node.Text> most = section.maybe("of whom at most");
     Share share = most.flatMap(this::share).orElse(Share.half());

@@ -7,7 +7,7 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 import org.candour.quorum.SeatClass;
 
-/** Reads which seats are meant: those with a tag, those without it, or all. */
+/** Parses a selection of seats: those with a tag, those without it, or all. */
 final class SeatsText {
   private final PartContext known;
 
@@ -15,7 +15,7 @@ final class SeatsText {
     this.known = known;
   }
 
-  /** The seats that {@code of seats} or {@code of other seats} means. */
+  /** Parses {@code of seats} or {@code of other seats}. With neither, all seats are selected. */
   SeatClass seats(Section section) {
     Optional<Node.Text> those = section.maybe("of seats");
     Optional<Node.Text> others = section.maybe("of other seats");

@@ -20,7 +20,7 @@ import org.candour.quorum.vote.VotingNotSet;
 import org.candour.rule.Rule;
 import org.candour.rule.Sentence;
 
-/** Reads how a body settles an item. It must be said, even when the framework sets nothing. */
+/** Parses a body's voting method. The key is required, even if its value is "not set". */
 final class VotingPart {
   private static final String AGREEMENT = "agreement of all present";
   private static final String VOTING = "majority of those voting";
@@ -30,7 +30,7 @@ final class VotingPart {
   private Optional<Rule> rule = Optional.empty();
 
   /**
-   * For one body.
+   * Creates a parser for one body.
    *
    * @param seats the ids of its seats
    * @param business the names of its kinds of business, by id
@@ -41,12 +41,12 @@ final class VotingPart {
     this.business = business;
   }
 
-  /** The rule of voting that was read; empty when none is set. */
+  /** Returns the rule of the parsed voting method; empty if none is set. */
   Optional<Rule> rule() {
     return rule;
   }
 
-  /** How a kind of business is settled, where it has a way of its own. */
+  /** Parses the voting method for a kind of business, if it has its own. */
   Optional<Voting> ofBusiness(Section business) {
     return business.in("decides by", this::ruled);
   }
@@ -115,7 +115,7 @@ final class VotingPart {
     return section.yes("in the room only", false) ? voters.inTheRoom() : voters;
   }
 
-  /** A tie is settled only where those who vote are counted against each other. */
+  /** Parses a casting vote, which is valid only with a majority of those voting. */
   private Voting casting(Node node, String way, Electorate voters) {
     if (!way.equals(VOTING)) {
       known

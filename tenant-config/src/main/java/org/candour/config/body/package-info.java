@@ -1,4 +1,6 @@
-/** What a framework says of a body: seats, chair, quorum, votes, agenda and meetings. */
+/**
+ * Parsers for a body's section of a framework: seats, chair, quorum, voting, agenda and meetings.
+ */
 @NullMarked
 package org.candour.config.body;
 

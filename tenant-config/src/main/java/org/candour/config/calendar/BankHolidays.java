@@ -8,43 +8,42 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The bank holidays of a region, and the working calendar of a partnership there. They are those
- * published at gov.uk/bank-holidays from {@link #KNOWN_FROM} to {@link #KNOWN_UNTIL}, moved from a
- * weekend to the day kept instead. Days before and after are not listed: what is counted beyond the
- * end is provisional.
+ * Provides working calendars based on a region's bank holidays. These are the days published at
+ * gov.uk/bank-holidays from {@link #KNOWN_FROM} to {@link #KNOWN_UNTIL}, with substitute days for
+ * those that fall on a weekend. No holidays are listed outside that range, so a deadline counted
+ * past its end is provisional.
  *
- * <p>When the government publishes another year, or a single new holiday, that day can be added at
- * once as a closure day of a partnership, and {@code KNOWN_UNTIL} moves with the next release.
+ * <p>When the government publishes another year or a one-off holiday, a partnership can add it
+ * immediately as a closure day. The next release then advances {@code KNOWN_UNTIL}.
  */
 public final class BankHolidays {
 
-  /** England and Wales, whose bank holidays are the same. */
+  /** The region id for England and Wales, which share their bank holidays. */
   public static final String ENGLAND_AND_WALES = "england-and-wales";
 
-  /** Each region by the name that the language has for it, and its code in the library's file. */
+  /** Jollyday's subdivision codes, by the region name used in frameworks. */
   private static final Map<String, String> CODES =
       Map.of(ENGLAND_AND_WALES, "eng", "scotland", "sct", "northern-ireland", "nir");
 
-  /** Each read once, when first asked for. */
+  /** Calendars cached by region on first use. */
   private static final Map<String, WorkingCalendar> CALENDARS = new ConcurrentHashMap<>();
 
-  /** The first day from which bank holidays are listed: before any case that is counted here. */
+  /** The start of the listed range, earlier than any case that the service handles. */
   public static final LocalDate KNOWN_FROM = LocalDate.of(2012, 1, 1);
 
-  /** The last day of the last year whose bank holidays the government has published. */
+  /** The end of the last year for which the government has published bank holidays. */
   public static final LocalDate KNOWN_UNTIL = LocalDate.of(2028, 12, 31);
 
   private BankHolidays() {}
 
-  /** The regions there are calendars for. */
   public static Set<String> regions() {
     return new TreeSet<>(CODES.keySet());
   }
 
   /**
-   * The calendar of a region, without anybody's closure days.
+   * Returns a region's calendar, without closure days.
    *
-   * @throws IllegalArgumentException when there is no calendar for the region
+   * @throws IllegalArgumentException if the region is unknown
    */
   public static WorkingCalendar of(String region) {
     String code = CODES.get(region);
@@ -62,12 +61,12 @@ public final class BankHolidays {
   }
 
   /**
-   * The calendar of a partnership: the bank holidays of its region and the days it closes itself.
+   * Returns a partnership's calendar: its region's bank holidays plus its own closure days.
    *
-   * @param name whose calendar it is
-   * @param version which version of its closure days this is
-   * @param closures the days it closes, with the name of each closure
-   * @throws IllegalArgumentException when there is no calendar for the region
+   * @param name the name of the calendar's owner
+   * @param version the version of the closure days
+   * @param closures the name of each closure, by date
+   * @throws IllegalArgumentException if the region is unknown
    */
   public static WorkingCalendar of(
       String region, String name, int version, Map<LocalDate, String> closures) {

@@ -10,10 +10,10 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the bank holidays of a part of the United Kingdom from jollyday. */
+/** Loads the bank holidays of a part of the United Kingdom from Jollyday. */
 final class Published {
 
-  // Our own words, since the library's come in the language of the machine it runs on.
+  // Jollyday's own names depend on the default locale, so they are not used.
   private static final Map<String, String> NAMES =
       Map.ofEntries(
           Map.entry("NEW_YEAR", "New Year's Day"),
@@ -41,8 +41,8 @@ final class Published {
   }
 
   /**
-   * The library finds its reader through the class loader of the running thread, which on a server
-   * is not always that of the application.
+   * Swaps the context class loader, which Jollyday uses to find its parser and which on a server is
+   * not always the application's.
    */
   private static Set<Holiday> holidays(String code, LocalDate from, LocalDate until) {
     Thread thread = Thread.currentThread();

@@ -1,6 +1,6 @@
 /**
- * The working calendar of a partnership: the bank holidays of its region with its own closure days.
- * Imports {@code org.candour.time} and jollyday, the library that knows the bank holidays.
+ * A partnership's working calendar: its region's bank holidays plus its own closure days. Depends
+ * on the domain's time types and on Jollyday, which supplies the bank holidays.
  */
 @NullMarked
 package org.candour.config.calendar;

@@ -12,8 +12,8 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
 /**
- * A step that is only for agencies that answered an earlier one, where one of the two is not
- * answered agency by agency.
+ * Reports {@code only who answered} where the step, or the earlier step it names, is not answered
+ * separately by each agency.
  */
 final class AnsweredAmiss implements Checks.Check {
   private static final String KEY = "only who answered";

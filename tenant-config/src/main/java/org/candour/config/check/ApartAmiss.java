@@ -11,8 +11,8 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
 /**
- * Somebody else is wanted than whoever takes a step that comes later, or where a body takes one of
- * the two: of a body it is not known which of its members that was.
+ * Reports {@code other person than} or {@code other agency than} where it names a later step, or
+ * where a body owns either step. For a body, the member who acted is not known.
  */
 final class ApartAmiss implements Checks.Check {
   @Override

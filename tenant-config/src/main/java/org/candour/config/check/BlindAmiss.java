@@ -10,8 +10,8 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
 /**
- * A step that is taken blind to one that it waits for, that waits for it, or that the same people
- * take.
+ * Reports {@code blind to} between two steps where one follows the other or both have the same
+ * owner.
  */
 final class BlindAmiss implements Checks.Check {
   @Override

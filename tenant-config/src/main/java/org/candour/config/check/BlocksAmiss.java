@@ -12,8 +12,9 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
 /**
- * A ladder that blocks what no review that uses it has, that blocks the decision it is to settle,
- * or that is opened by somebody who sits on none of its rungs.
+ * Reports an invalid block on an escalation path: it names a step or outcome that no review using
+ * the path has, it blocks the decision being escalated, or its {@code opened by} names a party that
+ * is on no level of the path.
  */
 final class BlocksAmiss implements Checks.Check {
   @Override

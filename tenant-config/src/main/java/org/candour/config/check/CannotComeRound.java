@@ -10,8 +10,8 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 
 /**
- * A step that is to come round again and cannot: a decision is taken once, what each agency owes is
- * answered once, and nothing ends itself.
+ * Reports a recurring step that cannot recur: a decision, an endorsement, a step that each agency
+ * answers once, or a step whose {@code until} names itself.
  */
 final class CannotComeRound implements Checks.Check {
   private static final List<String> KEYS = List.of("every", "until");

@@ -6,14 +6,14 @@ import org.candour.framework.Constitution;
 import org.candour.quorum.vote.CastingVote;
 import org.candour.quorum.vote.Voting;
 
-/** The casting votes of a body that are for some cases only, on business of any kind. */
+/** Finds a body's conditional casting votes, across all its kinds of business. */
 final class CastingVotes {
   private CastingVotes() {}
 
   /**
-   * One of them.
+   * The condition of one casting vote.
    *
-   * @param path where its condition stands
+   * @param path the document path of the casting vote
    */
   record InSomeCases(String path, Criterion when) {}
 

@@ -6,8 +6,8 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Framework;
 
 /**
- * Every check of meaning. A framework comes here only once it reads, so nothing in it leads
- * nowhere.
+ * Runs all semantic checks. The framework has already parsed successfully, so the checks can assume
+ * that its references resolve.
  */
 public final class Checks {
   private static final List<Check> ALL =
@@ -44,16 +44,15 @@ public final class Checks {
 
   private Checks() {}
 
-  /** What they find. */
   public static Stream<Found> all(Framework framework) {
     return ALL.stream().flatMap(check -> check.of(framework));
   }
 
   /**
-   * Something found.
+   * A problem found by a check.
    *
-   * @param paths where it is, the most exact first: the first of them that is in the document is
-   *     meant
+   * @param paths candidate document paths, most specific first; the first that exists in the
+   *     document is the location
    */
   public record Found(List<String> paths, Kind kind, List<String> arguments) {
     public Found {
@@ -62,7 +61,6 @@ public final class Checks {
     }
   }
 
-  /** One check. */
   interface Check {
     Stream<Found> of(Framework framework);
   }

@@ -11,7 +11,10 @@ import org.candour.form.FieldKind;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 
-/** A chronology that no agency is asked for: it is written where an agency answers a step. */
+/**
+ * Reports a chronology field outside a step that agencies answer, the only place where a chronology
+ * can be written.
+ */
 final class ChronologyAmiss implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

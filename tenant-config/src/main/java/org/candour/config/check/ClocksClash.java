@@ -20,10 +20,11 @@ import org.candour.time.On;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Two clocks of one step that cannot both be kept, or that cannot when whoever comes first takes
- * all the time allowed. Both are counted from one ordinary Monday. A date that the referral itself
- * gives lies on that Monday or before it, so that a clock that starts with it may end sooner, never
- * later.
+ * Reports two time limits on a step that cannot both be met, either at all or when the earlier
+ * steps use all their time.
+ *
+ * <p>Both are counted from the same Monday, with no bank holidays. A date given in the referral is
+ * on or before that Monday, so a limit counted from it can end earlier but never later.
  */
 final class ClocksClash implements Checks.Check {
   private static final LocalDate MONDAY = LocalDate.of(2001, 1, 1);
@@ -51,14 +52,16 @@ final class ClocksClash implements Checks.Check {
 
   private record Clash(Step step, String why) {}
 
-  /** The last day that a chain of clocks allows, and the chain in words. */
+  /** The last day that a chain of time limits allows, and a description of the chain. */
   private record End(LocalDate day, String words) {
     End sooner(End other) {
       return other.day.isBefore(day) ? other : this;
     }
   }
 
-  /** The clocks of one review by what they start with: a fact, or the referral. */
+  /**
+   * Compares the time limits of one review, grouped by starting point: a date fact or the referral.
+   */
   private record Clocks(ReviewType review) {
 
     Stream<Clash> clashes(Step step) {
@@ -92,7 +95,7 @@ final class ClocksClash implements Checks.Check {
                                   + mine.getValue().words()));
     }
 
-    /** A window that opens when another limit of the step has ended. */
+    /** Finds windows that open after another of the step's limits has expired. */
     private Stream<String> opensTooLate(Step step, Map<String, End> own) {
       return step.limits().stream()
           .map(limit -> limit.shape())
@@ -115,7 +118,10 @@ final class ClocksClash implements Checks.Check {
                                   + mine.getValue().words()));
     }
 
-    /** Whether a day counted from one start comes too late for a clock with its own. */
+    /**
+     * Returns whether {@code day}, counted from {@code from}, misses the deadline {@code clock},
+     * which may have a different starting point.
+     */
     private boolean tooLate(Map.Entry<String, End> clock, String from, LocalDate day) {
       LocalDate last = clock.getValue().day();
       return clock.getKey().equals(from)
@@ -125,7 +131,7 @@ final class ClocksClash implements Checks.Check {
               && !day.isBefore(last);
     }
 
-    /** Every last day of a step, by what its clocks start with. */
+    /** Returns the step's earliest deadline for each starting point. */
     private Map<String, End> ends(Step step, Set<String> seen) {
       Map<String, End> all = new HashMap<>();
       if (seen.add(step.id())) {

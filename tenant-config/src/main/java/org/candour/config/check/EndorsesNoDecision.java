@@ -7,7 +7,7 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Framework;
 import org.candour.pathway.Step;
 
-/** An endorsement of a step that decides nothing, so that there is never anything to endorse. */
+/** Reports an endorsement of a step that is not a decision, and so has nothing to endorse. */
 final class EndorsesNoDecision implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

@@ -16,7 +16,7 @@ import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
 
-/** A walk over every step of every review and every duty of the case itself, with its path. */
+/** Helpers for visiting every review step and case duty, and for building their document paths. */
 final class EveryStep {
   private EveryStep() {}
 
@@ -33,7 +33,8 @@ final class EveryStep {
   }
 
   /**
-   * What comes before a step: what it says, and for an endorsement also the decision it answers.
+   * Returns a step's prerequisites: those it declares and, for an endorsement, the decision being
+   * endorsed.
    */
   static Stream<Guard.After> before(Step step) {
     Stream<Guard.After> after = step.guard().after().stream();
@@ -42,7 +43,7 @@ final class EveryStep {
         : after;
   }
 
-  /** What a step may come to: its options, outcomes or answers. */
+  /** Returns the ids of a step's options, outcomes or answers. */
   static Stream<String> outcomes(Step step) {
     if (step instanceof Step.Decision decision) {
       return decision.options().stream().map(o -> o.id());
@@ -52,7 +53,9 @@ final class EveryStep {
         : ((Step.Obligation) step).answers().stream().map(o -> o.id());
   }
 
-  /** Whether a review has such a step, which may come to all of that. */
+  /**
+   * Returns whether the review has the step that {@code move} names, with all the named outcomes.
+   */
   static boolean has(ReviewType review, Move move) {
     return review
         .step(move.step())
@@ -60,7 +63,7 @@ final class EveryStep {
         .orElse(false);
   }
 
-  /** Everything that ends a step's time, an aim apart: a window ends as a limit does. */
+  /** Returns a step's deadlines, excluding targets. The close of a window counts as a deadline. */
   static Stream<Shape.Within> ends(Step step) {
     return step.limits().stream()
         .filter(limit -> !limit.target())
@@ -78,8 +81,8 @@ final class EveryStep {
   }
 
   /**
-   * The limits of a step with their numbers. A target beside a limit counts from the same event, so
-   * it is passed over.
+   * Applies a check to each of a step's limits and its index. Skips a target that accompanies a
+   * limit, because both count from the same event.
    */
   static Stream<Found> limits(Step step, BiFunction<Integer, TimeLimit, Stream<Found>> check) {
     return IntStream.range(0, step.limits().size())
@@ -99,8 +102,8 @@ final class EveryStep {
   }
 
   /**
-   * Something found in a limit. A step's first limit may stand in the step itself, so that the keys
-   * are looked for there too.
+   * Builds a violation located in a time limit. The first limit may be written inline in the step,
+   * so the keys are looked up there too.
    */
   static Found inLimit(
       ReviewType review, Step step, int number, List<String> keys, Kind kind, String... arguments) {

@@ -11,7 +11,10 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Framework;
 import org.candour.pathway.Ladder;
 
-/** A ladder without rungs, with a last rung that is not for every case, or with a rung twice. */
+/**
+ * Reports an escalation path that has no levels, repeats a level, or whose last level applies only
+ * to some cases.
+ */
 final class LadderEnds implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

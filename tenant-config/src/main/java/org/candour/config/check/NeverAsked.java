@@ -18,7 +18,7 @@ import org.candour.pathway.Ladder;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
-/** A fact that nothing asks for, though a test, a condition or a limit turns on it. */
+/** Reports a fact that a test, condition or time limit depends on but that no form asks for. */
 final class NeverAsked implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

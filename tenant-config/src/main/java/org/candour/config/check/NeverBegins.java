@@ -16,7 +16,10 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
 
-/** A step that waits for itself, or for two outcomes of one step that cannot both be. */
+/**
+ * Reports a step that can never start, because of a dependency cycle or because it requires
+ * incompatible outcomes of one step.
+ */
 final class NeverBegins implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {
@@ -35,7 +38,10 @@ final class NeverBegins implements Checks.Check {
                     .stream());
   }
 
-  /** All that it may come after, or something that it turns on, comes after the step itself. */
+  /**
+   * Detects a step whose alternative prerequisites all follow it, or whose guard refers to a later
+   * step.
+   */
   private static Optional<String> onWhatFollows(ReviewType review, Step step) {
     Set<String> later = review.from(step.id());
     List<After> either = step.guard().either();
@@ -59,7 +65,7 @@ final class NeverBegins implements Checks.Check {
         List.of(step.name(), why));
   }
 
-  /** What each step needs the steps before it to have come to. Each is read once. */
+  /** Computes the outcomes that each step requires of earlier steps, memoised per step. */
   private static final class Needs {
     private static final String WAITS_FOR_ITSELF =
         "it waits, in the end, for a step that waits for itself";
@@ -112,7 +118,10 @@ final class NeverBegins implements Checks.Check {
       narrow(step, after.step(), after.outcomes(), all);
     }
 
-    /** What comes round is met only once the step that ends it is. */
+    /**
+     * Follows a recurring step to the step that ends it, because it is complete only once that step
+     * is.
+     */
     private boolean ends(Step step, Step again, Map<String, Set<String>> all) {
       Optional<String> until = again.again().flatMap(Shape.Again::until);
       if (until.isEmpty()) {

@@ -19,7 +19,8 @@ import org.candour.quorum.vote.Voting;
 import org.candour.quorum.vote.VotingNotSet;
 
 /**
- * A way to decide that would carry nothing if every seat were filled and everybody voted for it.
+ * Reports a voting method that could not carry an item even with every seat filled and every vote
+ * in favour.
  */
 final class NeverCarried implements Checks.Check {
   @Override

@@ -17,8 +17,8 @@ import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
 
 /**
- * A limit counted from what is no date, from the step itself, from a step that comes after it, or
- * from a meeting that no case is ever on the agenda of.
+ * Reports a time limit that can never start: it counts from a fact that is not a date, from the
+ * step itself, from a later step, or from a meeting of a body that the case never goes to.
  */
 final class NeverCounted implements Checks.Check {
   private static final List<String> KEYS = List.of("of", "before", "earliest of");
@@ -69,7 +69,9 @@ final class NeverCounted implements Checks.Check {
         : Optional.empty();
   }
 
-  /** Whether a step of the case, or a disagreement on one, may come to a meeting of this body. */
+  /**
+   * Returns whether a step of the case, or an escalation of one, can go to a meeting of the body.
+   */
   private static boolean meets(Framework framework, ReviewType review, String body) {
     return (review.isOfCase() ? framework.pathways().stream() : Stream.of(review))
         .flatMap(its -> its.steps().stream())
@@ -86,7 +88,7 @@ final class NeverCounted implements Checks.Check {
         .anyMatch(owner -> owner instanceof Owner.OfBody its && its.body().equals(body));
   }
 
-  /** Whether the first step is the second, or can only come after it. */
+  /** Returns whether {@code first} is {@code second} or transitively depends on it. */
   private static boolean waitsFor(
       ReviewType review, String first, String second, Set<String> seen) {
     if (first.equals(second)) {

@@ -15,8 +15,8 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
 /**
- * A condition that no case can meet: a step, an option, a question, a test, a seat or a rung that
- * is for nobody.
+ * Reports a condition that no case can satisfy, such as one on a step, option, question, test, seat
+ * or escalation level.
  */
 final class NeverHolds implements Checks.Check {
   @Override
@@ -184,7 +184,7 @@ final class NeverHolds implements Checks.Check {
                     "“" + o.label() + "” may be chosen in none"));
   }
 
-  /** What the review, the step and the options it comes after are for. */
+  /** Returns the conditions of the review, of the step and of the options that lead to the step. */
   private static Stream<Criterion> needs(ReviewType review, Step step) {
     return Stream.of(
             review.onlyWhen().stream(),

@@ -15,7 +15,7 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 
-/** An item of an agenda that is only for months in which the body does not meet. */
+/** Reports an agenda item scheduled only for months in which the body does not meet. */
 final class NeverTabled implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

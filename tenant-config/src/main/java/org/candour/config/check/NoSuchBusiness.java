@@ -9,7 +9,7 @@ import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 
-/** A decision on a kind of business that whoever decides does not have. */
+/** Reports a decision that names a kind of business which its owner does not define. */
 final class NoSuchBusiness implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

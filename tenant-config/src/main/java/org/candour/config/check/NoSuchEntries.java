@@ -11,7 +11,10 @@ import org.candour.framework.Framework;
 import org.candour.pathway.Paper;
 import org.candour.pathway.ReviewType;
 
-/** A paper that puts entries in order which nothing that it is drawn from gives, or by no date. */
+/**
+ * Reports a paper that merges the entries of a question which none of its sources asks, or sorts
+ * them by a field that is not a date.
+ */
 final class NoSuchEntries implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

@@ -11,7 +11,7 @@ import org.candour.framework.Occasion;
 import org.candour.pathway.Paper;
 import org.candour.pathway.ReviewType;
 
-/** An occasion or a paper that names a step which its review does not have. */
+/** Reports an occasion or paper that names a step which its review does not have. */
 final class NoSuchStep implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

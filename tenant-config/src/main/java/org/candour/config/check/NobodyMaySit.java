@@ -9,7 +9,7 @@ import org.candour.config.check.Checks.Found;
 import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Framework;
 
-/** A seat that goes with posts of other agencies than the one whose seat it is. */
+/** Reports an agency's seat that can only be held by posts of other agencies. */
 final class NobodyMaySit implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

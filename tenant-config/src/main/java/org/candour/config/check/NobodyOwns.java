@@ -19,8 +19,9 @@ import org.candour.pathway.StandingDuty;
 import org.candour.pathway.Step;
 
 /**
- * A step, a rung, a door for referrals or the right to extend a limit that belongs to nobody who
- * can ever be. A body without seats that vote owns no decision.
+ * Reports an owner that can never resolve to a person, such as the owner of a step, an escalation
+ * level, a referral route or the right to extend a limit. A body with no voting seats cannot own a
+ * decision.
  */
 final class NobodyOwns implements Checks.Check {
   @Override
@@ -98,7 +99,7 @@ final class NobodyOwns implements Checks.Check {
         .map(why -> found("papers." + paper.id() + ".seen by", "papers." + paper.id(), why));
   }
 
-  /** A duty outside a review stands at the top or in a body. */
+  /** Checks a standing duty, which may be declared at the top level or inside a body. */
   private static Stream<Found> outside(Framework framework, StandingDuty duty) {
     List<String> paths = new ArrayList<>(List.of("duties." + duty.id() + ".who"));
     framework
@@ -124,7 +125,7 @@ final class NobodyOwns implements Checks.Check {
         : Optional.empty();
   }
 
-  /** Why nobody can ever answer for this owner; empty where somebody can. */
+  /** Returns why the owner can never resolve to a person; empty if it can. */
   static Optional<String> why(Framework framework, Owner owner) {
     if (owner instanceof Owner.AgencyTagged tagged) {
       return framework.agencies().values().stream().anyMatch(a -> a.tags().contains(tagged.tag()))

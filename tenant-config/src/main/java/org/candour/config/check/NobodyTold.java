@@ -10,7 +10,9 @@ import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReminderLadder;
 
-/** A reminder that is to tell somebody besides whom no reminder can reach. */
+/**
+ * Reports an additional recipient of a reminder who cannot be notified, or who is reminded anyway.
+ */
 final class NobodyTold implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

@@ -14,8 +14,8 @@ import org.candour.pathway.Sequel;
 import org.candour.pathway.Step;
 
 /**
- * An option that no step comes after, that counts as nothing and neither ends nor reopens anything,
- * where another option of the same decision has either.
+ * Reports a decision option that has no effect (no step follows it, it has no {@code counts as},
+ * and it neither closes nor reopens anything) when another option of the same decision does.
  */
 final class NothingFollows implements Checks.Check {
   @Override

@@ -12,7 +12,10 @@ import org.candour.framework.Framework;
 import org.candour.rule.Enforcement;
 import org.candour.rule.Rule;
 
-/** A rule that is to refuse or warn, and that no part of the framework carries. */
+/**
+ * Reports a rule that is meant to refuse or warn but is not attached to any part of the framework,
+ * and so is never enforced.
+ */
 final class OnlyText implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

@@ -14,9 +14,9 @@ import org.candour.form.FieldKind;
 import org.candour.form.Option;
 
 /**
- * Whether there can be a case for which a criterion holds. It tries every answer to the coded facts
- * that the criterion reads; what turns on a date is taken to be possible. A criterion with more
- * combinations than {@link #MOST} is taken to be possible too.
+ * Decides whether any case can satisfy a criterion, by trying every combination of answers to the
+ * coded facts that it reads. Conditions on dates, and criteria with more than {@link #MOST}
+ * combinations, are assumed to be satisfiable.
  */
 record Possible(Map<String, Field> facts) {
   private static final int MOST = 2_000;
@@ -55,7 +55,6 @@ record Possible(Map<String, Field> facts) {
         : field.options().stream().map(Option::id).<Value>map(Value.Choice::new).toList();
   }
 
-  /** All of these together. */
   static Criterion together(Stream<Criterion> criteria) {
     return new Criterion.All(criteria.toList());
   }

@@ -20,7 +20,7 @@ import org.candour.quorum.SeatClass;
 import org.candour.quorum.ShareOfFilled;
 import org.candour.quorum.Together;
 
-/** A quorum that the seats of its body could not meet if every one of them were filled. */
+/** Reports a quorum that its body could not meet even with every seat filled. */
 final class QuorumOutOfReach implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {
@@ -93,7 +93,9 @@ final class QuorumOutOfReach implements Checks.Check {
         : Stream.empty();
   }
 
-  /** A seat of no agency may bring one more. */
+  /**
+   * Checks the number of distinct agencies. Each place in a seat that has no agency can add one.
+   */
   private static Stream<String> agencies(Constitution its, int needed) {
     List<Seat> seats = its.body().seats().stream().filter(Seat::counts).toList();
     long named = seats.stream().flatMap(seat -> seat.agency().stream()).distinct().count();
@@ -107,7 +109,10 @@ final class QuorumOutOfReach implements Checks.Check {
         : Stream.empty();
   }
 
-  /** Those whose share is capped cannot make up for others that there are no seats for. */
+  /**
+   * Checks that there are enough places for members outside the capped group, which cannot make up
+   * the shortfall.
+   */
   private static Stream<String> others(Framework framework, Constitution its, Capped capped) {
     int others =
         places(framework, its, Optional.empty())
@@ -146,7 +151,10 @@ final class QuorumOutOfReach implements Checks.Check {
         .sum();
   }
 
-  /** “of” counts by agencies and “of seats” by seats, and one is easily written for the other. */
+  /**
+   * Adds a hint where the author probably wrote {@code of} (counts by agency) for {@code of seats}
+   * (counts by seat).
+   */
   private static String bySeats(Framework framework, Constitution its, AtLeast least) {
     return least
         .of()
@@ -158,8 +166,8 @@ final class QuorumOutOfReach implements Checks.Check {
   }
 
   /**
-   * Whether somebody in the seat may be of the party. A seat of no agency goes by nomination, so it
-   * may.
+   * Returns whether the seat's holder could belong to the party. A seat with no agency is filled by
+   * nomination, so any agency is possible.
    */
   private static boolean mayBe(Framework framework, Seat seat, Party party) {
     Optional<Agency> agency =

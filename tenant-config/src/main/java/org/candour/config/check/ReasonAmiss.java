@@ -7,7 +7,10 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 
-/** A reason that is owed by how a body meets, at a step that no body takes. */
+/**
+ * Reports a required reason that depends on how a meeting is held, at a step that is not owned by a
+ * body.
+ */
 final class ReasonAmiss implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

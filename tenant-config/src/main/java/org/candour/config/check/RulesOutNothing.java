@@ -9,7 +9,10 @@ import org.candour.pathway.EndorsementOutcome;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
-/** An answer that rules out what its decision cannot come to, or that does not send it back. */
+/**
+ * Reports an endorsement outcome whose {@code rules out} names an option that the decision does not
+ * have, or that lets the decision pass instead of returning it.
+ */
 final class RulesOutNothing implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

@@ -10,7 +10,10 @@ import org.candour.config.check.Checks.Found;
 import org.candour.config.defect.Defect.Kind;
 import org.candour.framework.Framework;
 
-/** Two bodies, posts, agencies or reviews, or two facts, that go by one name. */
+/**
+ * Reports duplicate display names among bodies, posts and agencies together, among facts, or among
+ * reviews.
+ */
 final class SameName implements Checks.Check {
   @Override
   public Stream<Found> of(Framework framework) {

@@ -12,8 +12,8 @@ import org.candour.pathway.Sequel;
 import org.candour.pathway.Step;
 
 /**
- * An option or outcome that opens its own step again or one that comes after it, a silence that
- * opens one, and a step that comes only after what ends the review.
+ * Reports an option or outcome that reopens its own step or a later one, a default outcome on
+ * silence that reopens a step, and a step that only follows outcomes which close the review.
  */
 final class SequelAmiss implements Checks.Check {
   @Override
@@ -41,7 +41,10 @@ final class SequelAmiss implements Checks.Check {
                                 List.of("reopens: " + again, "the step " + step.id()))));
   }
 
-  /** Silence is no entry that anything could be counted from anew. */
+  /**
+   * An outcome on silence cannot reopen a step, because it has no journal entry to restart the
+   * deadlines from.
+   */
   private static Stream<Found> silent(ReviewType review, Step step) {
     return step instanceof Step.Endorsement its
         ? its.silent().stream()

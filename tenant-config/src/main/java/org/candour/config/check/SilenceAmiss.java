@@ -12,9 +12,10 @@ import org.candour.pathway.Silence;
 import org.candour.pathway.Step;
 
 /**
- * An endorsement of which silence is to mean something that it has no outcome for, or that nobody
- * is ever late with, or by which somebody would decide; or that may send a decision back so often,
- * and cannot, or cannot do otherwise.
+ * Checks {@code silence means} and {@code returns} on an endorsement.
+ *
+ * <p>Silence needs a deadline and a matching outcome, which must not substitute another decision. A
+ * limit on returns needs both an outcome that returns the decision and one that does not.
  */
 final class SilenceAmiss implements Checks.Check {
   @Override

@@ -1,6 +1,6 @@
 /**
- * Checks of meaning over a framework that reads, one a class. May import the platform core and
- * defect.
+ * Semantic checks on a framework that has parsed successfully, one per class. May depend on the
+ * platform core and the validation error types.
  */
 @NullMarked
 package org.candour.config.check;

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What was typed.
+ * The parsed command-line arguments.
  *
- * @param options by name, without the hyphens; one that stands alone is empty
+ * @param options values by option name, without the leading hyphens; empty for a flag
  */
 record Given(String does, List<Path> files, Map<String, String> options) {
   private static final Set<String> KNOWN = Set.of("examples", "from", "summary");
@@ -39,7 +39,7 @@ record Given(String does, List<Path> files, Map<String, String> options) {
     return new Given(arguments.isEmpty() ? "" : arguments.get(0), files, options);
   }
 
-  /** One of the files, which has to be there. */
+  /** Returns the file argument at the index, or fails with a usage error. */
   Path file(int index) {
     if (files.size() <= index) {
       throw new Unusable("A file is missing.");
@@ -51,7 +51,7 @@ record Given(String does, List<Path> files, Map<String, String> options) {
     return Optional.ofNullable(options.get(name));
   }
 
-  /** The file with examples that is named. */
+  /** Returns the file given with {@code --examples}. */
   Optional<Path> examples() {
     return option("examples").map(Path::of);
   }

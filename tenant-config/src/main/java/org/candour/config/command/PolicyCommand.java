@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code java -jar candour.jar policy}: for those who keep their policy in files of their own. It
- * ends with {@link #FINE}, {@link #AGAINST} or {@link #UNDONE}.
+ * The entry point of {@code java -jar candour.jar policy}, for partnerships that maintain their
+ * policy as files. The exit code is {@link #FINE}, {@link #AGAINST} or {@link #UNDONE}.
  */
 public final class PolicyCommand {
-  /** Nothing stands against it. */
+  /** Exit code for success. */
   public static final int FINE = 0;
 
-  /** The policy has a defect, an example does not hold, or the service refused. */
+  /** Exit code for a validation error, a failing example or a refusal by the server. */
   public static final int AGAINST = 1;
 
-  /** It could not be done. */
+  /** Exit code when the command could not be run. */
   public static final int UNDONE = 2;
 
   private static final String USE =
@@ -36,9 +36,10 @@ public final class PolicyCommand {
   private PolicyCommand() {}
 
   /**
-   * Carries it out.
+   * Runs the command and returns its exit code.
    *
-   * @param service {@code address} and {@code token} of the service, as far as they are known
+   * @param service the server's URL (key {@code address}) and bearer token (key {@code token}), if
+   *     configured
    */
   public static int run(List<String> arguments, Map<String, String> service, PrintStream to) {
     try {

@@ -19,9 +19,12 @@ import org.candour.config.published.DraftPolicies;
 import org.candour.config.saved.SavedText;
 import org.candour.framework.Framework;
 
-/** What can be said of a policy from its files alone. Places are written as compilers do. */
+/**
+ * The subcommands that need no server. Errors are printed in compiler style, as {@code
+ * file:line:column}.
+ */
 record PolicyFiles(PrintStream to) {
-  /** Where the examples of a policy stand, if not in it. */
+  /** The default examples file, in the same directory as the policy. */
   private static final String BESIDE = "examples.yaml";
 
   int check(Given given) {
@@ -75,7 +78,7 @@ record PolicyFiles(PrintStream to) {
     return sound ? PolicyCommand.FINE : PolicyCommand.AGAINST;
   }
 
-  /** The text of a policy; nothing where it cannot be put into sentences. */
+  /** Reads a policy's text; empty if it cannot be rendered as sentences. */
   private static Optional<String> said(Path file) {
     return SavedText.letters(Given.bytes(file), new Defects())
         .filter(text -> ReadDraft.policy(text, Posted.unknown()).isPresent());
@@ -102,7 +105,9 @@ record PolicyFiles(PrintStream to) {
     }
   }
 
-  /** The policy; nothing where it or its examples have defects, and each has been said. */
+  /**
+   * Loads the policy. If it or its examples have validation errors, prints them and returns empty.
+   */
   Optional<Framework> withoutDefects(Path file, Optional<Path> examples) {
     Optional<Framework> sound = withoutDefects(file);
     if (sound.isEmpty() || examples.isEmpty()) {
@@ -119,10 +124,10 @@ record PolicyFiles(PrintStream to) {
     return read.framework();
   }
 
-  /** A policy without defects, with all its examples. */
+  /** A valid policy with all its examples. */
   private record Sound(Framework framework, Examples examples) {}
 
-  /** Nothing where there is a defect; each has been said. */
+  /** Loads the policy and its examples, printing errors and warnings. Empty if there are errors. */
   private Optional<Sound> sound(Path file, Optional<Path> examples) {
     ReadFramework read = new FrameworkReader().read(Given.bytes(file));
     tell(file, read);

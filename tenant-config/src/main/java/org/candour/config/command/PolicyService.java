@@ -19,8 +19,8 @@ import org.candour.framework.Framework;
 import org.candour.time.Civil;
 
 /**
- * What is asked of a service about a policy. It goes by the same addresses, and meets the same
- * refusals, as any other program.
+ * The subcommands that call a server. They use the REST API and are subject to the same checks as
+ * any other API client.
  */
 final class PolicyService {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,7 +33,7 @@ final class PolicyService {
     this.to = to;
   }
 
-  /** Sends a policy for approval. Refused, it leaves nothing behind. */
+  /** Submits a policy for approval. Nothing is stored if the server refuses it. */
   int propose(Given given) throws IOException, InterruptedException {
     Path file = given.file(0);
     byte[] text = Given.bytes(file);
@@ -84,7 +84,10 @@ final class PolicyService {
     }
   }
 
-  /** The file says whose it is, and a service does not say whether that partnership is there. */
+  /**
+   * Adds a hint on 404: the partnership id comes from the file, and the server does not reveal
+   * whether that partnership exists.
+   */
   private int refused(Refused refusal, Framework policy) {
     if (refusal.notFound()) {
       to.println(
@@ -96,7 +99,7 @@ final class PolicyService {
     return PolicyCommand.AGAINST;
   }
 
-  /** Tries a policy on the cases that run. No draft comes of it. */
+  /** Dry-runs a policy against the open cases, without creating a draft. */
   int trial(Given given) throws IOException, InterruptedException {
     byte[] text = Given.bytes(given.file(0));
     Optional<Framework> sound = new PolicyFiles(to).withoutDefects(given.file(0), Optional.empty());
@@ -150,7 +153,7 @@ final class PolicyService {
     }
   }
 
-  /** However it was saved. Whether it is a text at all was looked at before. */
+  /** Decodes the file, detecting its encoding. The caller has already checked that it is text. */
   private static String letters(byte[] text) {
     return SavedText.letters(text, new Defects())
         .orElseThrow(() -> new Unusable("This is not text. Save it as plain text."));

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 
-/** Asks a service by its interface, and says in words what keeps it from answering. */
+/** Calls a Candour server's REST API and turns failures into messages for the command-line user. */
 final class ServiceRequests {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -38,7 +38,7 @@ final class ServiceRequests {
     this.to = to;
   }
 
-  /** The service said no; why has been printed. */
+  /** Thrown when the server refuses a request. The reasons have already been printed. */
   static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -104,7 +104,10 @@ final class ServiceRequests {
     }
   }
 
-  /** The answer, if it is one of the service and is about what was asked. */
+  /**
+   * Parses the response, throwing if it is not from Candour or reports an authentication, rate
+   * limit or server error.
+   */
   private JsonNode said(HttpResponse<byte[]> answer) throws Unreached {
     int status = answer.statusCode();
     Optional<JsonNode> said = json(answer.body());
@@ -157,7 +160,7 @@ final class ServiceRequests {
         return uri;
       }
     } catch (URISyntaxException e) {
-      // said below, as for any other that is none
+      // Reported below, like any other invalid URL.
     }
     throw new Unusable(
         "“"

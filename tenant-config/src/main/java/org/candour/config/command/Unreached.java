@@ -2,7 +2,10 @@ package org.candour.config.command;
 
 import java.io.IOException;
 
-/** The service could not be asked, or gave no answer to it. The message says why and what to do. */
+/**
+ * Thrown when the server cannot be reached or gives no usable response. The message gives the cause
+ * and the remedy.
+ */
 final class Unreached extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package org.candour.config.command;
 
-/** What was typed cannot be carried out. The message says why, in a sentence. */
+/** Thrown on invalid command-line input. The message is a sentence for the user. */
 final class Unusable extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 /**
- * A policy that is kept in files: checked, played, compared, tried and proposed by a command. May
- * import the rest of this module.
+ * The {@code policy} command-line tool, which checks, tests, compares, dry-runs and proposes a
+ * policy held in files. May depend on the rest of this module.
  */
 @NullMarked
 package org.candour.config.command;

@@ -3,27 +3,27 @@ package org.candour.config.defect;
 import java.util.List;
 
 /**
- * One thing wrong with a framework. It is data: {@link Wording} and {@link Mending} put it into
- * words.
+ * A validation error or warning in a framework. {@link Wording} and {@link Mending} produce its
+ * message and suggested fix.
  *
- * @param arguments what the wording needs, in the order that the kind's wording names them
+ * @param arguments the message arguments, in the order that the kind's message uses them
  */
 public record Defect(Place place, Kind kind, List<String> arguments) {
   public Defect {
     arguments = List.copyOf(arguments);
   }
 
-  /** What is wrong, as a sentence. */
+  /** Returns the error message, as a sentence. */
   public String says() {
     return Wording.says(this);
   }
 
-  /** What would mend it, as a sentence. */
+  /** Returns the suggested fix, as a sentence. */
   public String mend() {
     return Mending.of(this);
   }
 
-  /** One line for a log or a list: place, what is wrong, what would mend it. */
+  /** Returns the location, message and fix on one line, for a log or a list. */
   public String words() {
     String path = place.path().isEmpty() ? "" : place.path() + ": ";
     return "line "
@@ -37,34 +37,37 @@ public record Defect(Place place, Kind kind, List<String> arguments) {
         + mend();
   }
 
-  /** Whether this is why the text cannot be read. */
+  /** Returns whether this is a YAML syntax error with the given cause. */
   public boolean is(Unreadable why) {
     return kind == Kind.NOT_YAML && argument(0).equals(why.name());
   }
 
-  /** An argument of the wording; empty text when there are fewer. */
+  /** Returns a message argument, or an empty string if there is none at that index. */
   String argument(int index) {
     return index < arguments.size() ? arguments.get(index) : "";
   }
 
-  /** Whether it only asks to be looked at: a framework with warnings may still be published. */
+  /** Returns whether this is only a warning. A framework with warnings can still be published. */
   public boolean isWarning() {
     return kind.sort == Sort.WARNING;
   }
 
-  /** What a kind of defect is about. */
+  /** The category of an error. */
   public enum Sort {
-    /** The bytes: no document comes of them. */
+    /** The bytes cannot be parsed into a document. */
     TEXT,
-    /** The shape: keys, what they take, closed sets of words. The published schema finds these. */
+    /**
+     * The keys, value types or enumerated values are wrong. The published schema also detects
+     * these.
+     */
     STRUCTURE,
-    /** What it says: no schema finds these. */
+    /** A semantic error, which a schema cannot detect. */
     MEANING,
-    /** What it says, where it may still be meant. */
+    /** Suspicious, but possibly intended. */
     WARNING
   }
 
-  /** The kinds of defect. */
+  /** The kinds of error and warning. */
   public enum Kind {
     TOO_LARGE(Sort.TEXT),
     OTHER_FILE(Sort.TEXT),
@@ -134,7 +137,6 @@ public record Defect(Place place, Kind kind, List<String> arguments) {
       this.sort = sort;
     }
 
-    /** What it is about. */
     public Sort sort() {
       return sort;
     }

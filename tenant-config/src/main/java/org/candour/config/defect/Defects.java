@@ -10,9 +10,12 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.config.defect.Defect.Sort;
 import org.candour.rule.Nearest;
 
-/** Gathers every defect of one document. Past a bound it only says that there are more. */
+/**
+ * Collects the validation errors and warnings of one document. Beyond {@link #MOST} errors it
+ * records only that there are more.
+ */
 public final class Defects {
-  /** The most that are listed. */
+  /** The maximum number of errors listed, and separately of warnings. */
   public static final int MOST = 200;
 
   private final Set<Defect> found = new LinkedHashSet<>();
@@ -20,27 +23,24 @@ public final class Defects {
   private final Asked asked;
   private boolean more;
 
-  /** Hears which keys a part of the document was asked for, once it is read. */
+  /** Notified, after a section has been parsed, of the keys that its parser looked up. */
   public interface Asked {
     void keys(Place place, Set<String> keys);
   }
 
-  /** None yet. */
   public Defects() {
     this((place, keys) -> {});
   }
 
-  /** None yet, with somebody who listens to the reading. */
   public Defects(Asked asked) {
     this.asked = asked;
   }
 
-  /** Tells that a part of the document was read, and which keys it was asked for. */
+  /** Notifies the listener that a section has been parsed and which keys were looked up. */
   public void read(Place place, Set<String> keys) {
     asked.keys(place, keys);
   }
 
-  /** Adds one. */
   public void add(Place place, Kind kind, String... arguments) {
     Defect defect = new Defect(place, kind, List.of(arguments));
     Set<Defect> its = kind.sort() == Sort.WARNING ? warnings : found;
@@ -51,7 +51,7 @@ public final class Defects {
     }
   }
 
-  /** Adds what was found elsewhere in the same document. */
+  /** Adds errors and warnings collected separately for the same document. */
   public void addAll(Defects others) {
     others.found.forEach(
         its -> add(its.place(), its.kind(), its.arguments().toArray(String[]::new)));
@@ -61,24 +61,24 @@ public final class Defects {
   }
 
   /**
-   * The known word nearest to one that is not known; empty text when none is near or no more
-   * defects are listed.
+   * Suggests the known word closest to an unknown one. Returns an empty string if none is close or
+   * the collector is full.
    */
   public String nearest(String word, Collection<String> known) {
     return full() ? "" : Nearest.to(word, known).orElse("");
   }
 
-  /** Whether no more are listed. */
+  /** Returns whether the maximum number of errors has been reached. */
   public boolean full() {
     return found.size() >= MOST;
   }
 
-  /** Whether there are none. Warnings are none. */
+  /** Returns whether there are no errors. Warnings do not count. */
   public boolean none() {
     return found.isEmpty();
   }
 
-  /** All of them but the warnings, in the order of the document. */
+  /** Returns the errors, without warnings, in document order. */
   public List<Defect> all() {
     List<Defect> all = inOrder(found);
     if (more) {
@@ -87,7 +87,7 @@ public final class Defects {
     return List.copyOf(all);
   }
 
-  /** The warnings, in the order of the document, as many as are listed. */
+  /** Returns the warnings in document order, up to the maximum. */
   public List<Defect> warnings() {
     return List.copyOf(inOrder(warnings));
   }

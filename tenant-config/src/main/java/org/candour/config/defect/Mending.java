@@ -1,6 +1,9 @@
 package org.candour.config.defect;
 
-/** What would mend each defect, in words: what to write, not what form it has. */
+/**
+ * The suggested fix for each kind of error. A fix says what to write rather than describing the
+ * syntax.
+ */
 final class Mending {
   private Mending() {}
 
@@ -91,7 +94,7 @@ final class Mending {
     };
   }
 
-  /** What to write for a key that is not known. */
+  /** Suggests a fix for an unknown key. */
   private static String key(Defect d) {
     if (!d.argument(4).isEmpty()) {
       return d.argument(4);
@@ -116,7 +119,10 @@ final class Mending {
         : "Write its parts: { " + d.argument(2) + ": ... }.";
   }
 
-  /** Word puts in hyphens that look like those that are typed. */
+  /**
+   * Suggests the nearest match, with a specific hint if the only difference is the look-alike
+   * dashes that Word inserts.
+   */
   private static String meant(Defect d, String near, String otherwise) {
     boolean hyphens =
         d.arguments().stream()

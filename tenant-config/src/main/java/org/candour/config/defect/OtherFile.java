@@ -2,7 +2,7 @@ package org.candour.config.defect;
 
 import java.util.Arrays;
 
-/** What a file is that holds no plain text, and how somebody gets plain text out of it. */
+/** File formats that are not plain text, each with advice on how to export plain text from it. */
 public enum OtherFile {
   PDF(
       "a PDF",
@@ -46,12 +46,12 @@ public enum OtherFile {
         .orElse(OTHER);
   }
 
-  /** As people know it: "a PDF". */
+  /** Returns the format's everyday name, such as "a PDF". */
   public String called() {
     return called;
   }
 
-  /** How to get plain text out of it, in sentences. */
+  /** Returns advice on exporting plain text, as sentences. */
   public String mend() {
     return mend;
   }

@@ -3,8 +3,8 @@ package org.candour.config.defect;
 import java.util.Arrays;
 
 /**
- * Why a text is no document, as somebody sees it who does not know how documents are built. {@code
- * %1} and {@code %2} stand for what the place has.
+ * The causes of YAML syntax errors, worded for authors who do not know YAML. {@code %1} and {@code
+ * %2} are placeholders for the error's arguments.
  */
 public enum Unreadable {
   TWO_COLONS(

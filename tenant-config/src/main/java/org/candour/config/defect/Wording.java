@@ -1,6 +1,6 @@
 package org.candour.config.defect;
 
-/** What is wrong, in words. What would mend it stands in {@link Mending}. */
+/** The message for each kind of error. The suggested fixes are in {@link Mending}. */
 final class Wording {
   private static final int LONGEST = 300;
 
@@ -105,7 +105,7 @@ final class Wording {
     };
   }
 
-  /** So that no defect is longer than what it is about. */
+  /** Truncates quoted input to keep messages short. */
   static String cut(String text) {
     return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
   }

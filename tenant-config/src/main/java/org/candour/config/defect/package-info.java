@@ -1,6 +1,6 @@
 /**
- * What is wrong with a framework, where, and what would mend it. May import java and the core's
- * rules only.
+ * Validation errors in a framework, with their locations, messages and suggested fixes. Depends
+ * only on the JDK and the core's rule types.
  */
 @NullMarked
 package org.candour.config.defect;

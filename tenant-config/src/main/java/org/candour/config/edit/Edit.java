@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One change to one part of a document. It can be said, undone, and made on a newer text. A value
- * is text, or a list or a map of values.
+ * A change to one node of a document, which can be described, undone, or reapplied to a newer text.
+ * A value is a string, or a list or map of values.
  */
 public sealed interface Edit {
-  /** Puts another value where one stands. */
+  /** Replaces an existing value. */
   record Put(String path, Object value) implements Edit {
     public Put {
       value = kept(value);
@@ -23,7 +23,7 @@ public sealed interface Edit {
     }
   }
 
-  /** Adds a key with its value behind the others; without a key, one more to a list. */
+  /** Appends an entry to a mapping or, without a key, an item to a list. */
   record Add(String path, Optional<String> key, Object value) implements Edit {
     public Add {
       value = kept(value);
@@ -35,23 +35,23 @@ public sealed interface Edit {
     }
   }
 
-  /** Takes out what stands there, with its key and the notes on its own lines. */
+  /** Removes a node, with its key and the comments on its lines. */
   record Remove(String path) implements Edit {
-    /** What leaves a list moves all that follow, so that this is about the whole list. */
+    /** Removing a list item shifts the later ones, so the edit affects the whole list. */
     @Override
     public String where() {
       return path.endsWith("]") ? path.substring(0, path.lastIndexOf('[')) : path;
     }
   }
 
-  /** The path of what it is about. */
+  /** Returns the path of the node that the edit affects. */
   String where();
 
   /**
-   * Makes it on a text and proves it: in the new text that part differs and nothing else.
+   * Applies the edit, then reparses the result to verify that only the target node changed.
    *
-   * @throws IllegalArgumentException when the text is no document, nothing stands there, or the
-   *     part cannot be changed alone
+   * @throws IllegalArgumentException if the text is not a valid document, the path does not exist,
+   *     or the node cannot be changed in isolation
    */
   default String on(String yaml) {
     Layout layout =
@@ -67,13 +67,16 @@ public sealed interface Edit {
     }
     Optional<Object> is = Layout.valueOf(changed);
     if (!is.map(Object::toString).equals(Optional.of(expected(layout).toString()))) {
-      // compared as text, since the order of keys counts too
+      // Compared as strings, because key order matters too.
       throw new IllegalArgumentException(where() + " cannot be changed alone: change it as text");
     }
     return changed;
   }
 
-  /** Browsers end a line by two signs, and copied text has some that no document can hold. */
+  /**
+   * Normalises line endings (browsers send CRLF) and strips control characters and lone surrogates,
+   * which pasted text may contain but a document cannot.
+   */
   private static Object kept(Object value) {
     if (value instanceof String text) {
       return text.replace("\r\n", "\n")
@@ -110,7 +113,10 @@ public sealed interface Edit {
     return items;
   }
 
-  /** The whole document with one part another, or gone. */
+  /**
+   * Returns the value of the whole document with one node replaced, or removed if {@code value} is
+   * empty.
+   */
   private static Object replaced(Layout layout, Span part, Optional<Object> value) {
     Optional<Span> above = layout.above(part);
     if (above.isEmpty()) {

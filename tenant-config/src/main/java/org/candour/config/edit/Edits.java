@@ -9,22 +9,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What differs between two values of one part, as edits. So a text that somebody changed by hand is
- * the same as what the forms send.
+ * Computes and applies the difference between two values as a list of edits, so that a change made
+ * to the raw text is handled like one submitted through a form.
  */
 public final class Edits {
   private Edits() {}
 
-  /** All of them between two documents, in an order in which they can be made. */
+  /**
+   * Returns the edits that turn one document into another, in an order in which they can be
+   * applied.
+   */
   public static List<Edit> between(Layout was, Layout is) {
     return between("", was.root().value(), is.root().value());
   }
 
-  /** All that make one value of what stands at a path another. */
+  /** Returns the edits that turn one value at a path into another. */
   public static List<Edit> between(String path, Object was, Object is) {
     List<Edit> all = new ArrayList<>();
     compare(path, was, is, all);
-    // what is taken out comes last, from the end: a place in a list still means the same then
+    // Removals go last and in reverse order, so that list indexes stay valid.
     List<Edit> gone = new ArrayList<>(all.stream().filter(Edit.Remove.class::isInstance).toList());
     all.removeAll(gone);
     Collections.reverse(gone);
@@ -33,7 +36,7 @@ public final class Edits {
     return List.copyOf(all);
   }
 
-  /** Makes all of them, one after the other. */
+  /** Applies the edits in order. */
   public static String on(String yaml, List<Edit> edits) {
     String changed = yaml;
     for (Edit edit : edits) {
@@ -43,10 +46,10 @@ public final class Edits {
   }
 
   /**
-   * The same, each on the text of the part that it is in alone: the whole of a long document is not
-   * read again for every edit.
+   * Applies each edit to the text of its own section only, to avoid reparsing a long document for
+   * every edit.
    *
-   * @param above the key of the document below which those parts stand
+   * @param above the top-level key that contains the sections
    */
   public static String below(String above, String yaml, List<Edit> edits) {
     Layout layout =
@@ -56,7 +59,7 @@ public final class Edits {
       byPart.computeIfAbsent(part(above, layout, edit), at -> new ArrayList<>()).add(edit);
     }
     String changed = yaml;
-    // from the end, so that the parts before stay where they are
+    // Work backwards, so that the offsets of earlier sections stay valid.
     for (Span part : parts(above, layout)) {
       List<Edit> its = byPart.getOrDefault(part.path(), List.of());
       int line = yaml.lastIndexOf('\n', part.start()) + 1;
@@ -79,7 +82,10 @@ public final class Edits {
     return all;
   }
 
-  /** The part that an edit changes and that has lines of its own; empty where there is none. */
+  /**
+   * Returns the path of the section that contains the edit and starts on its own line; empty if
+   * there is none.
+   */
   private static String part(String above, Layout layout, Edit edit) {
     return parts(above, layout).stream()
         .filter(one -> beginsALine(layout.yaml(), one))
@@ -115,7 +121,7 @@ public final class Edits {
     }
   }
 
-  /** One more at the end, some fewer, or each on its own; else the list as a whole. */
+  /** Diffs two lists item by item, as appends or as removals; otherwise replaces the whole list. */
   private static void items(String path, List<?> before, List<?> now, List<Edit> all) {
     if (before.size() == now.size()) {
       for (int i = 0; i < before.size(); i++) {
@@ -136,7 +142,7 @@ public final class Edits {
     }
   }
 
-  /** The places of those that are still there, as long as they are in the same order. */
+  /** Returns the indexes of the items that remain, as long as their order is unchanged. */
   private static List<Integer> kept(List<?> before, List<?> now) {
     List<Integer> kept = new ArrayList<>();
     for (int i = 0; i < before.size() && kept.size() < now.size(); i++) {

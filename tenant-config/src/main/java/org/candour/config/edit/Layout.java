@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
-/** Where every part of a document stands in its text, by its path. */
+/** An index of a YAML document that maps the path of each node to its span in the source text. */
 public final class Layout {
   private final String yaml;
   private final int[] offsets;
@@ -40,7 +40,9 @@ public final class Layout {
     index(root);
   }
 
-  /** The layout of a document; none where it is no sound YAML, or more than the language takes. */
+  /**
+   * Indexes a document; empty if it is invalid YAML or outside the subset that frameworks allow.
+   */
   public static Optional<Layout> of(String yaml) {
     Defects defects = new Defects();
     boolean sound =
@@ -48,7 +50,7 @@ public final class Layout {
     return sound ? Optional.of(new Layout(yaml)) : Optional.empty();
   }
 
-  /** What a document holds, as the product's own reader has it; none where it is not sound. */
+  /** Returns a document's value as parsed by {@link Yaml}; empty if the document is invalid. */
   static Optional<Object> valueOf(String yaml) {
     Defects defects = new Defects();
     return Yaml.tree(yaml.getBytes(StandardCharsets.UTF_8), defects)
@@ -68,34 +70,33 @@ public final class Layout {
     return all;
   }
 
-  /** Whether anything stands at this path. */
   public boolean has(String path) {
     return all.containsKey(path);
   }
 
-  /** What stands at a path: text, or a list or a map of such values. */
+  /** Returns the value at a path: a string, or a list or map of values. */
   public Optional<Object> value(String path) {
     return Optional.ofNullable(all.get(path)).map(Span::value);
   }
 
-  /** The text of the lines from which a part is read, its key included. */
+  /** Returns the source text of a node, including its key. */
   public Optional<String> text(String path) {
     return Optional.ofNullable(all.get(path)).map(one -> yaml.substring(one.start(), one.to()));
   }
 
-  /** The document with other lines in the place of those from which a part is read. */
+  /** Returns the document with the source text of a node, including its key, replaced. */
   public String with(String path, String lines) {
     Span part = at(path);
     return yaml.substring(0, part.start()) + lines + yaml.substring(part.to());
   }
 
-  /** The document with another name for the key of a part. */
+  /** Returns the document with a node's key renamed. */
   public String keyed(String path, String name) {
     Span.Key key = at(path).key().orElseThrow();
     return yaml.substring(0, key.from()) + name + yaml.substring(key.to());
   }
 
-  /** Every path, in the order of the document. */
+  /** Returns every path, in document order. */
   public List<String> paths() {
     return List.copyOf(all.keySet());
   }
@@ -113,7 +114,6 @@ public final class Layout {
         .orElseThrow(() -> new IllegalArgumentException("nothing stands at " + path));
   }
 
-  /** What holds this part. */
   Optional<Span> above(Span part) {
     return Optional.ofNullable(above.get(part.path()));
   }
@@ -126,7 +126,7 @@ public final class Layout {
     }
   }
 
-  /** The next part of the document or its end; where the text begins is none. */
+  /** Returns the next node or collection-end event, skipping stream and document events. */
   private static Event next(Iterator<Event> events) {
     Event event = events.next();
     return event instanceof NodeEvent || event instanceof CollectionEndEvent ? event : next(events);
@@ -144,7 +144,7 @@ public final class Layout {
     ScalarEvent text = (ScalarEvent) event;
     ScalarStyle style = text.getScalarStyle();
     boolean block = style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED;
-    // the parser's mark lies behind the line break
+    // The parser's end mark is after the line break.
     int end = block ? from + yaml.substring(from, to).stripTrailing().length() : to;
     return new Span(
         path, key, from, end, within, Span.Kind.TEXT, style, text.getValue(), List.of());
@@ -184,7 +184,10 @@ public final class Layout {
     return closed(start, path, key, from, Span.Kind.ITEMS, parts, event);
   }
 
-  /** A block ends where its last part does: the parser's mark lies behind the notes after it. */
+  /**
+   * Ends a block collection at its last child, because the parser's end mark is after any trailing
+   * comments.
+   */
   private Span closed(
       CollectionStartEvent start,
       String path,
@@ -204,7 +207,10 @@ public final class Layout {
     return offsets[mark.orElseThrow().getIndex()];
   }
 
-  /** The parser counts code points, Java strings do not: an emoji would shift all that follows. */
+  /**
+   * Maps the parser's code point indexes to string indexes. Otherwise an emoji would shift every
+   * later offset.
+   */
   private static int[] offsets(String yaml) {
     int[] offsets = new int[yaml.codePointCount(0, yaml.length()) + 2];
     int n = 0;

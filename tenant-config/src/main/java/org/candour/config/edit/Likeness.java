@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How much two texts say differently, whatever order, notes and line breaks they have. */
+/** Measures how much two documents differ in content, ignoring order, comments and line breaks. */
 public final class Likeness {
   private final Map<String, Optional<Object>> read = new HashMap<>();
 
   private Likeness() {}
 
   /**
-   * Which of several texts another one was made from, as far as it can be told: the one that it
-   * differs least from, and the first of equals. Of those that say the very same it is the last.
+   * Estimates which of several texts another was derived from, and returns the index of the
+   * closest. A tie goes to the first, or to the last among exact matches.
    *
-   * @param made for each of the texts, what was made if it was made from that
+   * @param made for each candidate, the derived text assuming that candidate was its base
    */
   public static int nearest(List<String> texts, List<String> made) {
     Likeness likeness = new Likeness();
@@ -31,7 +31,7 @@ public final class Likeness {
     return nearest;
   }
 
-  /** How many things only one of them says; lines, where one cannot be read. */
+  /** Counts the values found in only one of the texts, or the lines if either cannot be parsed. */
   private int apart(String one, String other) {
     if (one.equals(other)) {
       return 0;
@@ -49,7 +49,7 @@ public final class Likeness {
     return more.values().stream().mapToInt(Math::abs).sum();
   }
 
-  /** What is written into a text when it is sent says nothing of whose it is. */
+  /** Parses a text without its release metadata, which says nothing about where it came from. */
   private Optional<Object> read(String yaml) {
     return read.computeIfAbsent(yaml, text -> Layout.valueOf(Release.without(text)));
   }

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What two people made of one text, brought together part by part.
+ * The result of a node-by-node three-way merge of two users' changes to one document.
  *
- * @param text the newest text with all of mine that nobody else was at. Where both were at one part
- *     it has theirs
- * @param clashes the parts that both were at, each to be chosen
+ * @param text the newest text with the user's non-conflicting changes applied; conflicting nodes
+ *     keep the other user's version
+ * @param clashes the merge conflicts, for the user to resolve
  */
 public record Merge(String text, List<Clash> clashes) {
 
   /**
-   * One part that both changed.
+   * A merge conflict: a node that both users changed.
    *
-   * @param path what it is
-   * @param theirs what stands there in the newest text; none where they took it out
-   * @param mine what I made of it; none where I took it out
-   * @param edits what makes theirs mine
+   * @param path the node's path
+   * @param theirs the value in the newest text; empty if the other user removed it
+   * @param mine this user's value; empty if this user removed it
+   * @param edits the edits that turn {@code theirs} into {@code mine}
    */
   public record Clash(
       String path, Optional<Object> theirs, Optional<Object> mine, List<Edit> edits) {
@@ -30,7 +30,7 @@ public record Merge(String text, List<Clash> clashes) {
       edits = List.copyOf(edits);
     }
 
-    /** The merged text with my version of this part in place of theirs. */
+    /** Resolves this conflict in the merged text in favour of this user's version. */
     public String mineOn(String text) {
       return path.isEmpty() ? (String) mine.orElseThrow() : Edits.on(text, edits);
     }
@@ -40,7 +40,7 @@ public record Merge(String text, List<Clash> clashes) {
     clashes = List.copyOf(clashes);
   }
 
-  /** Brings mine and the newest together, both made from the base. */
+  /** Merges the user's text with the newest text, both derived from {@code base}. */
   public static Merge of(String base, String newest, String mine) {
     if (newest.equals(base) || newest.equals(mine)) {
       return new Merge(mine, List.of());
@@ -52,7 +52,7 @@ public record Merge(String text, List<Clash> clashes) {
     Optional<Layout> theirs = Layout.of(newest);
     Optional<Layout> own = Layout.of(mine);
     if (was.isEmpty() || theirs.isEmpty() || own.isEmpty()) {
-      // what is no document has no parts
+      // An unparseable text has no nodes, so the whole document conflicts.
       Clash whole = new Clash("", Optional.of(newest), Optional.of(mine), List.of());
       return new Merge(newest, List.of(whole));
     }
@@ -92,7 +92,7 @@ public record Merge(String text, List<Clash> clashes) {
         at, theirs, own, List.of(new Edit.Add(above, part.key().map(Span.Key::name), own.get())));
   }
 
-  /** The outer of two parts, when one is the other or lies within it. */
+  /** Returns the outer of two paths if they are equal or one contains the other. */
   private static Stream<String> meeting(String one, String other) {
     if (within(one, other)) {
       return Stream.of(other);

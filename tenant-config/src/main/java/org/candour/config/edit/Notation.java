@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 
-/** Writes a value as YAML that reads well: short things on one line, others below each other. */
+/** Serialises a value as readable YAML: flow style for short values, block style for others. */
 final class Notation {
   private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}(/£“‘].*", Pattern.DOTALL);
   private static final String WEAK = "\u007f\u0085\u00a0\u2028\u2029\ufeff";
@@ -14,7 +14,7 @@ final class Notation {
 
   private Notation() {}
 
-  /** What stands behind a key's colon. */
+  /** Returns the text that follows a key's colon. */
   static String below(Object value, int column) {
     if (value instanceof String text) {
       return " " + scalar(text, false, ScalarStyle.PLAIN);
@@ -67,7 +67,7 @@ final class Notation {
     return scalar((String) entry.getKey(), flow, ScalarStyle.PLAIN);
   }
 
-  /** Text as it was written before, or plain where that says the same, or in quotation marks. */
+  /** Writes a scalar in its previous style if that preserves the value, otherwise double-quoted. */
   static String scalar(String text, boolean flow, ScalarStyle style) {
     if (style == ScalarStyle.SINGLE_QUOTED && text.chars().allMatch(Notation::strong)) {
       return "'" + text.replace("'", "''") + "'";
@@ -75,7 +75,7 @@ final class Notation {
     return style == ScalarStyle.PLAIN && plain(text, flow) ? text : quoted(text);
   }
 
-  /** Whether text says the same without quotation marks. */
+  /** Returns whether the text can be written as a plain (unquoted) scalar. */
   static boolean plain(String text, boolean flow) {
     return PLAIN.matcher(text).matches()
         && text.chars().allMatch(Notation::strong)
@@ -86,7 +86,7 @@ final class Notation {
         && !(flow && text.matches(".*[\\[\\]{},].*"));
   }
 
-  /** Whether a sign means itself outside quotation marks. */
+  /** Returns whether a character can be written without escaping. */
   private static boolean strong(int sign) {
     return sign >= ' ' && WEAK.indexOf(sign) < 0;
   }

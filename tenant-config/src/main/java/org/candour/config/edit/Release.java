@@ -2,15 +2,18 @@ package org.candour.config.edit;
 
 import java.util.regex.Pattern;
 
-/** What is written into the text of a policy when it is sent: its number, its day, what changed. */
+/**
+ * The keys written into a policy when it is submitted: its version, effective date and summary of
+ * changes.
+ */
 public final class Release {
-  /** Over as many lines as it takes. */
+  /** Matches a release key and its value, including continuation lines. */
   private static final Pattern WRITTEN =
       Pattern.compile("(?m)^(?:version|in force from|changes):.*\\R?(?:[ \\t]+.*\\R?|\\R)*");
 
   private Release() {}
 
-  /** All else that a text says. */
+  /** Returns the text without the release keys. */
   public static String without(String text) {
     return WRITTEN.matcher(text).replaceAll("");
   }

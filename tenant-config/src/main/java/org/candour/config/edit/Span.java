@@ -7,12 +7,11 @@ import java.util.Optional;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 
 /**
- * Where one part of a document begins and ends, its key not included. Offsets are places in the
- * Java string.
+ * The range of one node in the source text, excluding its key. Offsets are Java string indexes.
  *
- * @param flow whether it stands within braces or brackets, its own included
- * @param style how its text is written; plain where it is no text
- * @param text what it says; empty where it is no text
+ * @param flow whether the node is, or is inside, a flow collection
+ * @param style the scalar style; plain for a collection
+ * @param text the scalar value; empty for a collection
  */
 record Span(
     String path,
@@ -25,14 +24,13 @@ record Span(
     String text,
     List<Span> parts) {
 
-  /** What a part is. */
   enum Kind {
     TEXT,
     KEYS,
     ITEMS
   }
 
-  /** A key and where it stands. */
+  /** A key and its range in the source text. */
   record Key(String name, int from, int to) {}
 
   Span {
@@ -47,17 +45,17 @@ record Span(
     return kind == Kind.KEYS;
   }
 
-  /** Whether it is text written below "|" or ">". */
+  /** Returns whether this is a block scalar ({@code |} or {@code >}). */
   boolean block() {
     return style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED;
   }
 
-  /** Where it begins, with its key if it has one. */
+  /** Returns the start offset, including the key if there is one. */
   int start() {
     return key.map(Key::from).orElse(from);
   }
 
-  /** What it holds: text, or a list or a map of such values. */
+  /** Returns the node's value: a string, or a list or map of values. */
   Object value() {
     return switch (kind) {
       case TEXT -> text;

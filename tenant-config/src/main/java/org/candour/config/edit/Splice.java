@@ -4,20 +4,21 @@ import java.util.List;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 
-/** Replaces the span of one part in a text. All else keeps its bytes. */
+/** Replaces the source text of one node, leaving every other byte unchanged. */
 record Splice(Layout layout, String yaml) {
   Splice(Layout layout) {
     this(layout, layout.yaml());
   }
 
-  /** Puts another value where one stands. */
+  /** Replaces the value at a path. */
   String set(String path, Object value) {
     Span part = layout.at(path);
     if (part.isText() && part.text().equals(value)) {
       return yaml;
     }
     if (part.isText() && value instanceof String text) {
-      String space = part.from() == part.to() ? " " : ""; // "key:" with nothing behind it
+      String space =
+          part.from() == part.to() ? " " : ""; // A key with no value needs a space after its colon.
       String written = Notation.scalar(text, part.flow(), habit(part));
       return put(part.from(), part.to(), space + written);
     }
@@ -33,12 +34,15 @@ record Splice(Layout layout, String yaml) {
     return put(key.get().to(), part.to(), ":" + below);
   }
 
-  /** Quotation marks that the old text needed say nothing of how its author likes to write. */
+  /**
+   * Returns the author's preferred scalar style. Quotes that the old value required do not indicate
+   * a preference.
+   */
   private static ScalarStyle habit(Span part) {
     return Notation.plain(part.text(), part.flow()) ? part.style() : ScalarStyle.PLAIN;
   }
 
-  /** Adds a key with its value behind the last of a set of keys; without a key, to a list. */
+  /** Appends an entry to a mapping or, without a key, an item to a list. */
   String add(String path, Optional<String> key, Object value) {
     Span into = layout.at(path);
     if (into.isText()) {
@@ -71,7 +75,7 @@ record Splice(Layout layout, String yaml) {
     return put(end, end, ", " + text);
   }
 
-  /** Takes out what stands at a path, with its key and the notes on its own lines. */
+  /** Removes the node at a path, with its key and the comments on its lines. */
   String remove(String path) {
     Span part = layout.at(path);
     Span in =
@@ -92,15 +96,15 @@ record Splice(Layout layout, String yaml) {
     }
     int from = lineStart(part.start());
     if (index == 0 && !yaml.substring(from, part.start()).isBlank()) {
-      return put(part.start(), in.parts().get(1).start(), ""); // behind a dash, which stays
+      return put(part.start(), in.parts().get(1).start(), ""); // Keep the list item's dash.
     }
     if (index > 0 && apart(in.parts().get(index - 1), part)) {
-      from = blankAbove(from); // of the blank lines on both sides one stays
+      from = blankAbove(from); // Keep only one of the surrounding blank lines.
     }
     return put(from, lineEnd(part.to()), "");
   }
 
-  /** New lines end as those of the document do. */
+  /** Replaces a range, using the document's own line endings. */
   private String put(int from, int to, String text) {
     String mine = yaml.contains("\r\n") ? text.replace("\n", "\r\n") : text;
     return yaml.substring(0, from) + mine + yaml.substring(to);
@@ -110,7 +114,7 @@ record Splice(Layout layout, String yaml) {
     return yaml.codePointCount(lineStart(at), at);
   }
 
-  /** The dash before an item of a list. */
+  /** Returns the offset of the dash before a list item. */
   private int dash(int item) {
     return yaml.substring(0, item).stripTrailing().length() - 1;
   }
@@ -119,7 +123,9 @@ record Splice(Layout layout, String yaml) {
     return yaml.lastIndexOf('\n', at - 1) + 1;
   }
 
-  /** Behind the line that this place is on, with its note. */
+  /**
+   * Returns the offset just past the line that contains {@code at}, including any trailing comment.
+   */
   private int lineEnd(int at) {
     int end = yaml.indexOf('\n', at);
     return end < 0 ? yaml.length() : end + 1;

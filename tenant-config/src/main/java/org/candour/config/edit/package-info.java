@@ -1,7 +1,7 @@
 /**
- * Changes one part of a document and leaves every other byte: notes, order, and how others write.
- * Two people's changes are brought together part by part. May import tree, defect and the YAML
- * reader.
+ * Format-preserving YAML editing: changes one node and leaves every other byte, including comments,
+ * order and style. Also merges concurrent changes node by node. May depend on the node tree, the
+ * validation errors and the YAML parser.
  */
 @NullMarked
 package org.candour.config.edit;

@@ -7,12 +7,15 @@ import org.candour.engine.involved.AccessRecord;
 import org.candour.journal.Happening;
 import org.candour.tenancy.PersonId;
 
-/** What is said in an example about who opens the case, and who says it. */
+/** Turns an example's case access action into a journal event and chooses who submits it. */
 record AccessWords(Act.Access act) {
   private static final Map<String, Value> REASON =
       Map.of(AccessRecord.REASON, new Value.Text("Invented."));
 
-  /** People speak for themselves; the business unit answers. */
+  /**
+   * Submits the event. Users make their own requests and declarations; the business unit responds
+   * to them.
+   */
   EngineReply of(ExampleActs playing, Deed deed) {
     boolean self =
         act.what().equals("asked")

@@ -15,16 +15,16 @@ import org.candour.criteria.Value;
 import org.candour.quorum.vote.Ballot;
 
 /**
- * What somebody does in an example. Compulsory questions that an example does not speak of are
- * answered for it, so that an example says only what it is about.
+ * An operation in an example. Required questions that the example omits are answered automatically,
+ * so that it states only what it tests.
  */
 sealed interface Act {
 
   /**
    * Answers to questions.
    *
-   * @param given what the example says
-   * @param without the questions that are left without an answer
+   * @param given the answers that the example supplies
+   * @param without the questions deliberately left unanswered
    */
   record Answers(Map<String, Value> given, Set<String> without) {
     static Answers filled() {
@@ -32,14 +32,17 @@ sealed interface Act {
     }
   }
 
-  /** How somebody takes part in a meeting; without a class as member or deputy, as they may. */
+  /**
+   * How a person attends a meeting. With no attendance class, they attend as a member or deputy
+   * according to their appointment.
+   */
   record Part(Optional<AttendanceClass> as, Mode mode) {}
 
   /**
-   * Who meets.
+   * The attendance and votes at a meeting.
    *
-   * @param present by person
-   * @param votes whether votes are cast: otherwise only where the body votes
+   * @param present the attendance, by person
+   * @param votes whether to cast votes even if the body does not normally vote
    */
   record Meeting(
       Map<String, Part> present,
@@ -52,7 +55,10 @@ sealed interface Act {
       boolean votes,
       Optional<Ballot> casting) {
 
-    /** The same with this person in the chair, in attendance where they are not there. */
+    /**
+     * Returns this meeting chaired by the given person, who is added as in attendance if not
+     * already present.
+     */
     Meeting chairedBy(String who) {
       Map<String, Part> there = new LinkedHashMap<>(present);
       there.putIfAbsent(who, new Part(Optional.of(AttendanceClass.IN_ATTENDANCE), Mode.IN_ROOM));
@@ -61,73 +67,76 @@ sealed interface Act {
     }
   }
 
-  /** Nobody does anything: it is looked at how things stand. */
+  /** Does nothing; the example only inspects the current state. */
   record Look() implements Act {}
 
-  /** A referral; an agency refers, and without one the first that may. */
+  /** Makes a referral. With no agency, the first eligible one refers. */
   record Refer(String type, Optional<String> agency, Answers answers) implements Act {}
 
-  /** Facts become known. */
+  /** Records facts. */
   record Say(Map<String, Value> facts) implements Act {}
 
-  /** Agencies are named as involved. */
+  /** Names agencies as involved. */
   record Involve(Set<String> agencies) implements Act {}
 
-  /** A duty is done. */
+  /** Completes a duty. */
   record Do(String step, Optional<String> answer, Optional<String> agency, Answers answers)
       implements Act {}
 
-  /** A meeting is set for a decision. */
+  /** Schedules a step, such as the meeting for a decision. */
   record Plan(String step, LocalDate on) implements Act {}
 
-  /** A decision, at a meeting where a body decides. */
+  /** Makes a decision, at a meeting if a body decides. */
   record Decide(String step, String option, Optional<Meeting> meeting, Answers answers)
       implements Act {}
 
-  /** An endorser answers. */
+  /** Gives an endorser's response. */
   record Endorse(String step, String outcome, Answers answers) implements Act {}
 
-  /** A date is put off. */
+  /** Extends a deadline. */
   record Extend(String step, String rule, LocalDate until) implements Act {}
 
-  /** Those who decide do not agree. */
+  /** Raises a disagreement about a decision. */
   record Disagree(String step) implements Act {}
 
-  /** It goes up, at a meeting where a body lets it; without a number, to the next rung. */
+  /**
+   * Escalates a disagreement, at a meeting if a body escalates it. With no level, it goes to the
+   * next.
+   */
   record Escalate(String step, Optional<String> rung, Optional<Meeting> meeting) implements Act {}
 
-  /** The rung that was reached settles it, at a meeting where that is a body. */
+  /** Settles a disagreement at its current level, at a meeting if that level is a body. */
   record Settle(String step, String option, Optional<Meeting> meeting, Answers answers)
       implements Act {}
 
-  /** Bodies held or set meetings, of which no more is said. */
+  /** Records meetings as held or scheduled, without further detail. */
   record Hold(Map<String, List<Programme.Held>> meetings) implements Act {}
 
-  /** Duties outside any review were done, or are set. */
+  /** Records standing duties as done or scheduled. */
   record Fulfil(Map<String, List<Occurrences.Time>> done) implements Act {}
 
-  /** An occasion came up; without a day today. */
+  /** Records an occasion, by default today. */
   record Occur(String occasion, Optional<LocalDate> on) implements Act {}
 
   /**
-   * Something is said about who opens the case.
+   * Records an event about access to the case.
    *
    * @param what asked, given, refused, ended, conflict, conflict ended or declared
-   * @param until the last day of what is given
+   * @param until the last day of the access granted
    */
   record Access(String what, String person, Optional<LocalDate> until, Set<String> declarations)
       implements Act {}
 
-  /** Somebody is to hold something; what is declared of them is what the answers say. */
+  /** Proposes an appointment, with the answers as the appointee's declarations. */
   record Appoint(Appointment appointment, Map<String, Value> declared) implements Act {}
 
-  /** A body meets without a case. */
+  /** Holds a meeting with no case on the agenda. */
   record Meet(String body, Meeting meeting) implements Act {}
 
   /**
-   * Everything that comes before a step is done as it should be, whatever that is.
+   * Completes all the prerequisites of a step automatically.
    *
-   * @param taking the option, outcome or answer that certain steps come to
+   * @param taking the option, outcome or answer to choose, by step
    */
   record Reach(String step, Map<String, String> taking) implements Act {}
 }

@@ -11,7 +11,7 @@ import org.candour.config.tree.Section;
 import org.candour.criteria.Value;
 import org.candour.form.Field;
 
-/** Reads one answer of an example, as its field takes it. */
+/** Parses one answer in an example according to its field's type. */
 record AnswerPart(Readers readers, Section section) {
   private static final String NOT_KNOWN = "not known";
   private static final String NONE = "none";
@@ -20,7 +20,7 @@ record AnswerPart(Readers readers, Section section) {
     return entries(node) ? rows(node, field) : section.text(node).flatMap(t -> value(t, field));
   }
 
-  /** Whether it is written as an entry of a group, or as several. */
+  /** Returns whether the node is written as one or more rows of a group. */
   private static boolean entries(Node node) {
     return node instanceof Node.Items list
         ? !list.items().isEmpty() && list.items().stream().allMatch(AnswerPart::entry)
@@ -75,7 +75,7 @@ record AnswerPart(Readers readers, Section section) {
         : none(text, text.text(), field);
   }
 
-  /** A value that its field takes. One that it refuses as a bare yes or no is for the engine. */
+  /** Validates a value against its field. Group answers are left for the engine to validate. */
   private Optional<Value> checked(Node node, Value value, Field field) {
     boolean given = !field.parts().isEmpty() || field.wrongWith(value).isEmpty();
     return given

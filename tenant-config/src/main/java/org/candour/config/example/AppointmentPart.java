@@ -11,7 +11,7 @@ import org.candour.body.appointment.WorksFor;
 import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 
-/** Reads what somebody holds in an example, or is to hold. */
+/** Parses an existing or proposed appointment in an example. */
 record AppointmentPart(Readers readers) {
   Appointment of(String person, Section section) {
     Optional<LocalDate> until = readers.time(section, "until", Times::day);

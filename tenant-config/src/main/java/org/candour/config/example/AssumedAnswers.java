@@ -12,7 +12,7 @@ import org.candour.form.Ask;
 import org.candour.form.Field;
 import org.candour.time.On;
 
-/** Answers every compulsory question that an example does not speak of. */
+/** Supplies a default answer for each required question that an example omits. */
 record AssumedAnswers(Facts facts, LocalDate today) {
 
   Map<String, Value> of(List<Ask> asks, String option, Act.Answers answers) {

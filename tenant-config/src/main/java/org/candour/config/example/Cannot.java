@@ -1,6 +1,6 @@
 package org.candour.config.example;
 
-/** An example cannot be played as it is written; the message says why, as a sentence. */
+/** Thrown when an example cannot be run as written. The message is a sentence for its author. */
 final class Cannot extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -19,7 +19,10 @@ import org.candour.quorum.Need;
 import org.candour.quorum.QuorumVerdict;
 import org.candour.rule.Reason;
 
-/** Holds what came out against what an example expects, and says each difference in a sentence. */
+/**
+ * Compares the actual outcome of an example with its expectations and describes each difference in
+ * a sentence.
+ */
 final class Comparing {
   static final Set<String> NONE = Set.of("none");
 
@@ -42,26 +45,26 @@ final class Comparing {
   }
 
   /**
-   * What came out where something else was expected, by its place below {@code then}. Without a
-   * place it cannot be written there.
+   * Returns the actual values that differ from those expected, by path under {@code then}. An empty
+   * path marks a difference that cannot be written back.
    */
   Map<List<String>, Object> now() {
     return now;
   }
 
-  /** The rules behind what came out otherwise. */
+  /** Returns the rules behind the differences. */
   List<String> behind() {
     return new RulesBehind(example.then(), said).rules(now);
   }
 
-  /** Whether something is refused, or a meeting lacks somebody. */
+  /** Returns whether the action was refused or a meeting unexpectedly lacks attendees. */
   boolean bars() {
     return !said.refused().isEmpty()
         || "not quorate".equals(now.get(List.of("quorum")))
         || now.containsKey(List.of("missing"));
   }
 
-  /** The rules that refuse what was to be done. */
+  /** Returns the ids of the rules that refused the action. */
   private Set<String> refusing() {
     return said.refused().stream()
         .map(Comparing::ground)
@@ -221,7 +224,7 @@ final class Comparing {
         .forEach(who -> other("The case opens for " + who + "."));
   }
 
-  /** A difference that has no one place. */
+  /** Records a difference that has no single path. */
   private void other(String words) {
     now.put(List.of(), words);
     differences.add(words);

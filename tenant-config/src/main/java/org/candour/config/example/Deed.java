@@ -6,13 +6,13 @@ import org.candour.config.defect.Place;
 import org.candour.time.When;
 
 /**
- * One thing done in an example.
+ * One action in an example.
  *
- * @param at when it is done and recorded; empty: when the last thing was
- * @param by who does it; empty: somebody whose it is
- * @param happened when it happened, where it is reported afterwards
- * @param why the reason given for going against a rule
- * @param review the type of review it belongs to; empty: the example's
+ * @param at when it is performed and recorded; empty for the time of the previous action
+ * @param by who performs it; empty for a person who owns it
+ * @param happened when it took place, if it is reported afterwards
+ * @param why the reason given for overriding a rule
+ * @param review the review type; empty for the example's own
  */
 record Deed(
     Place place,

@@ -20,7 +20,7 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 import org.candour.quorum.vote.Ballot;
 
-/** Reads one thing that is done in an example. Which key it has says what is done. */
+/** Parses one action in an example. The key that is present determines the kind of action. */
 record DeedPart(Readers readers, Optional<String> theReview) {
   private static final Map<String, Ballot> BALLOTS =
       Map.of("in favour", Ballot.AYE, "against", Ballot.NO);
@@ -168,7 +168,7 @@ record DeedPart(Readers readers, Optional<String> theReview) {
         casting(section));
   }
 
-  /** The second vote of whoever chairs. */
+  /** Parses the chair's casting vote. */
   private Optional<Ballot> casting(Section section) {
     Optional<Node.Text> text = section.maybe("casting vote");
     Optional<Ballot> ballot = text.map(Node.Text::text).map(BALLOTS::get);

@@ -8,7 +8,7 @@ import org.candour.pathway.Ladder;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 
-/** Plays what becomes of a disagreement: it is raised, goes up, is settled. */
+/** Runs the actions that raise, escalate and settle a disagreement. */
 record Disputing(ExampleActs playing, Deed deed) {
 
   EngineReply play(Act act) {
@@ -21,7 +21,10 @@ record Disputing(ExampleActs playing, Deed deed) {
     return act instanceof Act.Escalate it ? escalate(it) : settle((Act.Settle) act);
   }
 
-  /** It goes up from whoever has it, to the next rung unless the example says which. */
+  /**
+   * Escalates on behalf of the current level's owner, to the next level unless the example names
+   * one.
+   */
   private EngineReply escalate(Act.Escalate it) {
     ExampleRun run = playing.run();
     int next =

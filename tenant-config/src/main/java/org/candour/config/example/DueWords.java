@@ -11,10 +11,10 @@ import org.candour.engine.progress.ReviewStanding;
 import org.candour.time.Civil;
 import org.candour.time.Reckoning;
 
-/** What is due in an example's case, in the words that an example is written in. */
+/** Formats the deadlines of an example's case in the notation that examples use. */
 record DueWords(ExampleRun run, Example example) {
 
-  /** What is due by a rule, in the words of an example. */
+  /** Returns the deadlines set by a rule, in example notation. */
   String of(String rule) {
     return dues()
         .filter(d -> is(d, rule))
@@ -24,7 +24,9 @@ record DueWords(ExampleRun run, Example example) {
         .collect(Collectors.joining(", "));
   }
 
-  /** What is due of the case itself and, where the example names one, in its review. */
+  /**
+   * Returns the deadlines of the case's own duties and of the example's review, if it names one.
+   */
   private Stream<Due> dues() {
     Stream<Due> ofCase =
         run.standing().itself().stream().map(ReviewStanding::due).flatMap(List::stream);
@@ -63,7 +65,7 @@ record DueWords(ExampleRun run, Example example) {
         .substring(0, 16);
   }
 
-  /** The rules that are overdue. */
+  /** Returns the ids of the rules whose deadlines are overdue. */
   Set<String> overdue() {
     return dues()
         .filter(d -> d.state() == Due.State.OVERDUE)
@@ -71,7 +73,7 @@ record DueWords(ExampleRun run, Example example) {
         .collect(Collectors.toSet());
   }
 
-  /** All that is due, as it is said to people. */
+  /** Returns the user-facing text of all the deadlines. */
   String says() {
     Supplier<String> all = () -> dues().map(Due::says).collect(Collectors.joining(" "));
     return run.opened() && example.review().isPresent() ? all.get() : "";

@@ -13,9 +13,9 @@ import org.candour.quorum.vote.VoteVerdict;
 import org.candour.rule.Reason;
 
 /**
- * What the engine answered to one thing done.
+ * The engine's response to one action.
  *
- * @param by the rules that a body met by, where one did
+ * @param by the constitution under which a body met, if one did
  */
 record EngineReply(
     List<Reason> refused,
@@ -35,7 +35,9 @@ record EngineReply(
         Optional.empty());
   }
 
-  /** Refused for these reasons, or for none. */
+  /**
+   * Creates a reply with these refusal reasons. An empty list means that the action was accepted.
+   */
   static EngineReply refusing(List<Reason> reasons) {
     return new EngineReply(
         reasons, List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -61,7 +63,7 @@ record EngineReply(
         Optional.empty());
   }
 
-  /** The same at a meeting held by these rules. */
+  /** Returns this reply with the results of a meeting held under the given constitution. */
   EngineReply at(
       Constitution rules,
       Optional<QuorumVerdict> quorate,

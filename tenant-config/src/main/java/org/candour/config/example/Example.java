@@ -9,13 +9,13 @@ import org.candour.config.defect.Place;
 import org.candour.criteria.Value;
 
 /**
- * One example of a framework: given, when, then. It speaks for the rules it names.
+ * A given-when-then example that tests the framework rules it names.
  *
- * @param from the example whose end this one begins at
- * @param people who holds something beyond the cast that every example has
- * @param absent posts that nobody holds here
- * @param review the type of review it is about
- * @param facts what is known of the case when it is referred
+ * @param from the example whose final state this one starts from
+ * @param people appointments in addition to the default ones
+ * @param absent posts left vacant
+ * @param review the review type under test
+ * @param facts the facts known at referral
  */
 public record Example(
     String id,

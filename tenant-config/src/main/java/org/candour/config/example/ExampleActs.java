@@ -19,10 +19,10 @@ import org.candour.pathway.TimeLimit;
 import org.candour.tenancy.PersonId;
 import org.candour.time.On;
 
-/** Plays one thing after another on the stage, as somebody whose it is would do it. */
+/** Runs an example's actions one at a time, each by default as a person who owns it. */
 record ExampleActs(ExampleRun run, Example example) {
 
-  /** Plays one thing and gives the engine's answer. */
+  /** Runs one action and returns the engine's response. */
   EngineReply play(Deed deed) {
     run.passTo(deed.at());
     Act act = deed.act();
@@ -104,9 +104,9 @@ record ExampleActs(ExampleRun run, Example example) {
   }
 
   /**
-   * Said by somebody whose it is. Where it is a body's, it is told by the business unit once
-   * nothing else stands against it than that one member is not the body, unless the example names a
-   * member.
+   * Submits an event as its owner. If the owner is a body and the only objection is that one member
+   * cannot act for it, the business unit reports the event instead, unless the example names the
+   * actor.
    */
   private EngineReply told(Deed deed, Owner whose, Happening what) {
     String one = deed.by().orElseGet(() -> run.holderOf(whose));
@@ -120,10 +120,13 @@ record ExampleActs(ExampleRun run, Example example) {
     return alone ? EngineReply.of(run.reports(deed, run.team(), what)) : EngineReply.of(ruling);
   }
 
-  /** A step and who has it. */
+  /** A step and its owner. */
   record Owed(String step, Optional<Owner> by) {}
 
-  /** Done at a meeting where a body does it and the example says who meets, else by whoever may. */
+  /**
+   * Submits an event at a meeting if the owner is a body and the example lists the attendees;
+   * otherwise as a person who owns it.
+   */
   EngineReply atMeeting(
       Deed deed,
       Optional<Act.Meeting> meeting,
@@ -140,7 +143,7 @@ record ExampleActs(ExampleRun run, Example example) {
             deed, owed.by().map(run::holderOf).orElseGet(run::team), what.apply(Optional.empty()));
   }
 
-  /** A body's decision is planned for a meeting, anything else for a day. */
+  /** Plans a body's decision for a meeting, and any other step for a date. */
   private Happening plan(Deed deed, Act.Plan it) {
     Step step = step(deed, it.step());
     On on = new On(it.on());
@@ -201,7 +204,7 @@ record ExampleActs(ExampleRun run, Example example) {
             writer(step)));
   }
 
-  /** In an example a colleague has written what somebody sends for their agency. */
+  /** Names a colleague as the author of a return that must be approved before it is sent. */
   private static Optional<PersonId> writer(Step step) {
     return step instanceof Step.Obligation duty && duty.agreedFirst()
         ? Optional.of(new PersonId("colleague"))
@@ -235,7 +238,7 @@ record ExampleActs(ExampleRun run, Example example) {
         .findFirst();
   }
 
-  /** A step of the framework as it is now; it may have been taken out. */
+  /** Looks up a step in the current framework, from which it may have been removed. */
   Step step(Deed deed, String id) {
     return ofCase(id)
         .or(
@@ -255,7 +258,7 @@ record ExampleActs(ExampleRun run, Example example) {
     return run.review(type(deed));
   }
 
-  /** The review that a step belongs to; none for a duty of the case itself. */
+  /** Returns the id of the step's review, or the case's own marker for a case duty. */
   private String review(Deed deed, Step step) {
     return ofCase(step.id()).isPresent() ? ReviewType.OF_CASE : review(deed);
   }

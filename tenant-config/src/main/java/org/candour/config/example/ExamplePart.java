@@ -12,12 +12,12 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 import org.candour.criteria.Value;
 
-/** Reads one example. */
+/** Parses one example. */
 record ExamplePart(Readers readers, Node.Keys examples) {
 
   /**
-   * An example, or one for each of its rows: a row has facts of its own beside the example's, and
-   * its own {@code when} and {@code then}.
+   * Returns the example, or one example per row if it has rows. A row adds its own facts and may
+   * override {@code when} and {@code then}.
    */
   List<Example> examples(Section section) {
     Optional<String> review =
@@ -71,7 +71,7 @@ record ExamplePart(Readers readers, Node.Keys examples) {
     return readers.values(section, "facts", readers.framework().facts());
   }
 
-  /** Nobody does anything: it is looked at how things stand. */
+  /** Creates the default action, which does nothing and only inspects the current state. */
   private static Deed look(Section section) {
     return new Deed(
         section.place(),
@@ -83,7 +83,7 @@ record ExamplePart(Readers readers, Node.Keys examples) {
         new Act.Look());
   }
 
-  /** The review that an example is about, or the one it begins with. */
+  /** Returns an example's review type, following {@code from} if it names none. */
   private Optional<String> reviewOf(String example) {
     Set<String> seen = new HashSet<>();
     Optional<String> at = Optional.of(example);

@@ -20,13 +20,12 @@ import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 
 /**
- * The people that every example has: for each post somebody called as the post, for each agency
- * somebody called as the agency who works there, for each nominated seat somebody called {@code
- * body/seat} (and {@code body/seat/2} for its second place), and where a deputy may sit {@code
- * body/seat/deputy}.
+ * The default people in every example: one for each post, named after the post; one employee of
+ * each agency, named after the agency; {@code body/seat} for each nominated seat ({@code
+ * body/seat/2} for its second place); and {@code body/seat/deputy} as a seat's deputy.
  */
 final class ExamplePeople {
-  /** The agency of people who act for none of the partnership's. */
+  /** The placeholder agency of people who act for none of the partnership's agencies. */
   static final String THE_TEAM = "the-team";
 
   static final LocalDate LONG_AGO = LocalDate.of(2000, 1, 1);
@@ -54,7 +53,9 @@ final class ExamplePeople {
     return new Appointments(all);
   }
 
-  /** Where every agency has one, it is the person called as the agency who holds it there. */
+  /**
+   * Returns a post's holders. If every agency has the post, each agency's default person holds it.
+   */
   private static List<Appointment> holders(Post post, Framework framework) {
     HoldsPost it = new HoldsPost(post.id());
     return post.inEvery()
@@ -81,7 +82,10 @@ final class ExamplePeople {
     return new Appointment(person(person), agency, holding, LONG_AGO, Optional.empty());
   }
 
-  /** Somebody by the name an example gives them; a name that no person can have is nobody's. */
+  /**
+   * Returns the id for a name used in an example. An invalid name maps to a person with no
+   * appointments.
+   */
   static PersonId person(String name) {
     return PersonId.of(name).orElse(NOBODY);
   }

@@ -10,8 +10,8 @@ import org.candour.rule.Reason;
 import org.candour.time.WorkingCalendar;
 
 /**
- * Examples as they come out by one framework. Most begin as others do, and what is given alike is
- * played once for all of them.
+ * Runs examples against one framework. Most examples start alike, so each shared prefix of {@code
+ * given} actions is run once and cached.
  */
 public final class ExamplePlay {
   private final Examples examples;
@@ -26,11 +26,11 @@ public final class ExamplePlay {
   }
 
   /**
-   * How it stands after something that was given.
+   * The cached state after a {@code given} action.
    *
-   * @param run never played on: whoever goes on from here takes a copy
-   * @param said what the engine answered to it
-   * @param next what was given after it, without where that is written
+   * @param run the state, never mutated: continue from a copy
+   * @param said the engine's response to the action
+   * @param next the following states, keyed by action without its source location
    */
   private record Given(ExampleRun run, EngineReply said, Map<List<Object>, Given> next) {
     static Given of(ExampleRun run, EngineReply said) {
@@ -49,7 +49,7 @@ public final class ExamplePlay {
     }
   }
 
-  /** What comes of one. */
+  /** Runs one example. */
   public Result result(Example example) {
     try {
       Example whole = examples.whole(example, new LinkedHashSet<>());

@@ -46,7 +46,9 @@ import org.candour.time.Civil;
 import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
-/** Where an example is played: one case, its bodies' meetings, and the time it is. */
+/**
+ * The in-memory state of a running example: one case, its bodies' meetings and the current time.
+ */
 final class ExampleRun {
   static final String CASE = "case";
   private static final Instant FIRST_MORNING = Instant.parse("2026-03-02T09:00:00Z");
@@ -63,7 +65,7 @@ final class ExampleRun {
   private Appointments appointments;
   private Instant now = FIRST_MORNING;
 
-  /** How the case stands, until something happens or time passes: it is asked for often. */
+  /** The cached assessment of the case, cleared when an event is recorded or time passes. */
   private Optional<Assessment> standing = Optional.empty();
 
   ExampleRun(Framework framework, WorkingCalendar calendar, Example example) {
@@ -87,15 +89,12 @@ final class ExampleRun {
     came.addAll(other.came);
   }
 
-  /** The same once more, to go on in another way. */
+  /** Returns an independent copy, so that another example can branch from this state. */
   ExampleRun copy() {
     return new ExampleRun(this);
   }
 
-  /**
-   * A version that is still to come, or came after its examples were written, is played as if it
-   * had been in force on their first day.
-   */
+  /** Backdates the framework to the example's first day if it takes effect later. */
   private static Framework inForce(Framework framework, Example example) {
     LocalDate first =
         Civil.dayOf(
@@ -116,7 +115,7 @@ final class ExampleRun {
     return appointments;
   }
 
-  /** The posts that agencies lack today where each is to have one. */
+  /** Returns the posts that every agency must fill but that are vacant today. */
   List<Unheld> unheld() {
     return Engine.unheld(framework, appointments, today());
   }
@@ -134,7 +133,7 @@ final class ExampleRun {
     standing = Optional.empty();
   }
 
-  /** The id of the review of this type, which is made when there is none. */
+  /** Returns the id of the review of this type, allocating one if needed. */
   String review(String type) {
     return reviews.computeIfAbsent(type, t -> "review-" + (reviews.size() + 1));
   }
@@ -170,7 +169,7 @@ final class ExampleRun {
         .orElseThrow(() -> new Cannot("There is no such review in the case yet."));
   }
 
-  /** A step of the review of this type, or a duty of the case itself. */
+  /** Returns the status of a case duty, or of a step in the review of this type. */
   StepStanding step(String type, String step) {
     return standing()
         .itself()
@@ -179,17 +178,20 @@ final class ExampleRun {
         .orElseThrow(() -> new Cannot("The review has no step “" + step + "”."));
   }
 
-  /** The case as somebody may see it. */
+  /** Returns the case as visible to the person. */
   VisibleCase seen(String who) {
     return Engine.seen(caseFile(), standing(), ExamplePeople.person(who));
   }
 
-  /** Whether the case opens for somebody. */
+  /** Returns whether the person has access to the case. */
   boolean opens(String who) {
     return Engine.opens(caseFile(), standing(), ExamplePeople.person(who)).open();
   }
 
-  /** Who settles a disagreement on a decision: whoever it has come to, or would come to first. */
+  /**
+   * Returns who settles a disagreement about a decision: the owner of the current escalation level,
+   * or of the first if none has been reached.
+   */
   Optional<Owner> settles(String type, Step step) {
     Optional<OnLadder> at =
         standing()
@@ -203,7 +205,7 @@ final class ExampleRun {
         : ladder.map(framework.ladders()::get).flatMap((Ladder its) -> its.settles(facts()));
   }
 
-  /** Says something to the engine; what is admitted is written. */
+  /** Submits events to the engine and appends them to the case journal if they are accepted. */
   Ruling says(Deed deed, String by, List<Happening> what) {
     Ruling ruling = Engine.admit(caseFile(), proposal(deed, by, what));
     if (ruling instanceof Ruling.Admitted admitted) {
@@ -213,7 +215,7 @@ final class ExampleRun {
     return ruling;
   }
 
-  /** The same as a report of what happens now. */
+  /** Submits an event as a report rather than an act, dated now by default. */
   Ruling reports(Deed deed, String by, Happening what) {
     Deed report =
         new Deed(
@@ -227,7 +229,7 @@ final class ExampleRun {
     return says(report, by, List.of(what));
   }
 
-  /** The same in the journal of a body. */
+  /** Submits events to a body's journal. */
   Ruling saysIn(String body, Deed deed, String by, List<Happening> what) {
     Ruling ruling = Engine.admit(bodyFile(body), proposal(deed, by, what));
     if (ruling instanceof Ruling.Admitted admitted) {
@@ -237,8 +239,7 @@ final class ExampleRun {
   }
 
   /**
-   * Appoints somebody, in a place that is free: whoever holds the same and is not named by the
-   * example makes room.
+   * Makes an appointment, first vacating the position unless the example itself named its holder.
    */
   AppointmentRuling appoint(
       Appointment proposed, Map<String, Value> declared, Optional<String> why) {
@@ -272,7 +273,7 @@ final class ExampleRun {
         Map.of(CASE, new BodyFile.CaseSummary(read.facts(), versions)));
   }
 
-  /** What was done outside the case, and what the case shows of it. */
+  /** Returns the history of standing duties, including what the case itself shows. */
   DutyHistory practice() {
     DutyHistory all = new DutyHistory(held, fulfilled, came, List.of());
     return opened() ? all.seenIn(framework, List.of(standing())) : all;
@@ -307,12 +308,15 @@ final class ExampleRun {
     return new Proposal(what, happened, now, actor, basis, deed.why());
   }
 
-  /** Somebody of the business unit, who records for others. */
+  /** Returns a member of the business unit, who records on behalf of others. */
   String team() {
     return framework.running().stream().findFirst().orElse("nobody");
   }
 
-  /** Somebody whose it is; the business unit for those outside. */
+  /**
+   * Returns a person who can act for the owner, falling back to the business unit for external
+   * owners.
+   */
   String holderOf(Owner owner) {
     Owner.Seats seats = framework.seats(appointments, facts());
     return appointments.all().stream()
@@ -324,7 +328,7 @@ final class ExampleRun {
         .orElseGet(this::team);
   }
 
-  /** The agency a person acts for; empty for the partnership's own. */
+  /** Returns the agency that a person acts for; empty for the partnership's own staff. */
   Optional<String> agencyOf(String person) {
     return appointments.heldBy(ExamplePeople.person(person), today()).stream()
         .map(Appointment::agency)

@@ -16,8 +16,8 @@ import org.candour.framework.Framework;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The examples of one framework. They are run by the engine that keeps the framework, with a case,
- * people and meetings of their own; nothing is stored.
+ * The examples of one framework. They run on the real engine with their own in-memory case, people
+ * and meetings; nothing is stored.
  */
 public final class Examples {
   private final Map<String, Example> byId;
@@ -26,7 +26,7 @@ public final class Examples {
     this.byId = byId;
   }
 
-  /** Reads what stands below {@code examples}; what is wrong with them is added to the defects. */
+  /** Parses the {@code examples} section, adding any validation errors to {@code defects}. */
   public static Examples read(Framework framework, Node.Keys root, Defects defects) {
     Map<String, Example> all = new LinkedHashMap<>();
     Optional<Node> examples = root.at("examples");
@@ -43,41 +43,43 @@ public final class Examples {
     return new Examples(all);
   }
 
-  /** None at all. */
   public static Examples none() {
     return new Examples(Map.of());
   }
 
-  /** These and those. */
+  /** Combines two suites. On a duplicate id, the example in {@code others} wins. */
   public Examples and(Examples others) {
     Map<String, Example> all = new LinkedHashMap<>(byId);
     all.putAll(others.byId);
     return new Examples(all);
   }
 
-  /** All of them, in the order of the document. */
+  /** Returns the examples in document order. */
   public List<Example> all() {
     return List.copyOf(byId.values());
   }
 
-  /** The ids of the rules that they speak for. */
+  /** Returns the ids of the rules that the examples cover. */
   public Set<String> rules() {
     Set<String> rules = new LinkedHashSet<>();
     byId.values().forEach(example -> rules.addAll(example.rules()));
     return rules;
   }
 
-  /** As they come out by this framework, which may be another version than they were read for. */
+  /**
+   * Returns a runner for the given framework, which may be a different version from the one that
+   * the examples were parsed against.
+   */
   public ExamplePlay by(Framework framework, WorkingCalendar calendar) {
     return new ExamplePlay(this, framework, calendar);
   }
 
-  /** What comes of each by this framework. */
+  /** Runs every example against the framework. */
   public List<Result> run(Framework framework, WorkingCalendar calendar) {
     return all().stream().map(by(framework, calendar)::result).toList();
   }
 
-  /** The same within a time: what is not played by then says so. */
+  /** Runs the examples within a time limit. Any not started in time are reported as not run. */
   public List<Result> run(Framework framework, WorkingCalendar calendar, Duration longest) {
     ExamplePlay play = by(framework, calendar);
     long end = System.nanoTime() + longest.toNanos();
@@ -92,7 +94,9 @@ public final class Examples {
         List.of("It was not played, since the others took too long. Try fewer at a time."));
   }
 
-  /** An example that begins where another ends has all that the other was given and did. */
+  /**
+   * Resolves {@code from}, prepending the setup and actions of the example that this one continues.
+   */
   Example whole(Example example, Set<String> under) {
     if (example.from().isEmpty() || !under.add(example.id())) {
       return example;

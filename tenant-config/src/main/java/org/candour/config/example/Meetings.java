@@ -25,15 +25,18 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.candour.time.At;
 
-/** Plays meetings: with a case on the agenda through the record, without one by the rules alone. */
+/**
+ * Runs an example's meetings: through the body's journal if a case is on the agenda, otherwise
+ * against the rules alone.
+ */
 record Meetings(ExampleRun run) {
-  /** Who is in the chair of a meeting that nobody chairs. */
+  /** The keyword for a meeting with no chair. */
   private static final String NOBODY = "nobody";
 
-  /** A step of a review that is before a body. */
+  /** A review step on a body's agenda. */
   record Item(String review, String step, String body) {}
 
-  /** What a body does with a step at a meeting called for it: it decides, settles or lets go up. */
+  /** Holds a meeting at which a body decides, settles or escalates one step. */
   EngineReply hold(Deed deed, Item of, Act.Meeting called, Function<Sitting, Happening> does) {
     String body = of.body();
     Constitution constitution = constitution(body);
@@ -88,8 +91,8 @@ record Meetings(ExampleRun run) {
   }
 
   /**
-   * The meeting with somebody in the chair who may take it, unless the example says who is, or that
-   * nobody is. Whoever holds the chair's post comes in attendance where they are not there.
+   * Adds an eligible chair, unless the example names one or states that there is none. An absent
+   * holder of the chair's post is added as in attendance.
    */
   private Act.Meeting chaired(Act.Meeting meeting, Constitution constitution) {
     if (meeting.chair().isPresent()) {
@@ -124,9 +127,8 @@ record Meetings(ExampleRun run) {
   }
 
   /**
-   * A meeting of which only the rules are asked: quorum, votes and chair, for a case with the
-   * example's facts. A vote of somebody who may not vote on it is refused, and so is somebody in
-   * the chair who may not take it.
+   * Evaluates quorum, votes and chair for the example's facts, without recording a meeting. Refuses
+   * ineligible voters and an ineligible chair.
    */
   EngineReply meet(Act.Meet it, Facts ofExample) {
     Constitution constitution = constitution(it.body()).on(it.meeting().business());
@@ -159,7 +161,7 @@ record Meetings(ExampleRun run) {
             Optional.of(chair));
   }
 
-  /** What stands against whoever the example puts in the chair. */
+  /** Returns the reason, if any, why the person that the example names cannot chair. */
   private static Optional<Reason> inTheChair(
       Act.Meeting meeting, List<Attendee> present, Chair chair) {
     List<Attendee> chairing =
@@ -197,7 +199,7 @@ record Meetings(ExampleRun run) {
     return ExamplePeople.person(who);
   }
 
-  /** The fullest meeting of a body for this case: a member in every place that has one. */
+  /** Returns a meeting of the body with a member in every filled place. */
   Act.Meeting full(String body) {
     return turnout().full(constitution(body).body());
   }

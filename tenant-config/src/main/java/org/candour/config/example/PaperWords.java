@@ -6,11 +6,14 @@ import java.util.stream.Collectors;
 import org.candour.engine.Engine;
 import org.candour.engine.access.Merged;
 
-/** Who sees the papers of an example's review, and what they put together. */
+/**
+ * Formats, in example notation, who can see the papers of an example's review and what they
+ * contain.
+ */
 record PaperWords(ExampleRun run, Example example) {
   private static final String NOT = "not ";
 
-  /** The same people, each with whether they may see it. */
+  /** Returns the given names, prefixed with "not " for those who cannot see the paper. */
   Set<String> sees(String paper, Set<String> people) {
     return people.stream()
         .map(one -> one.startsWith(NOT) ? one.substring(NOT.length()) : one)
@@ -23,14 +26,14 @@ record PaperWords(ExampleRun run, Example example) {
         .isEmpty();
   }
 
-  /** The steps it puts together, each with its agency where that is said. */
+  /** Returns the steps that the paper is drawn from, each with its agency if it has one. */
   Set<String> drawn(String paper) {
     return Engine.drawn(run.caseFile(), review(), paper, run.now()).stream()
         .map(one -> one.step() + one.agency().map(agency -> " " + agency).orElse(""))
         .collect(Collectors.toSet());
   }
 
-  /** The entries that it puts in order, each with its day and whose it is. */
+  /** Returns the paper's merged entries in order, each as agency and date. */
   String entries(String paper) {
     return Engine.merged(run.caseFile(), review(), paper, run.now())
         .map(Merged::lines)
@@ -45,7 +48,7 @@ record PaperWords(ExampleRun run, Example example) {
         .collect(Collectors.joining(", "));
   }
 
-  /** The papers that are drafts now. */
+  /** Returns the papers that are currently drafts. */
   Set<String> drafts() {
     return Engine.drafts(run.caseFile(), review(), run.now());
   }

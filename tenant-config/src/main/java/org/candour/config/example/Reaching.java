@@ -20,7 +20,7 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
 
-/** Does everything that a step waits for, so that an example begins where it matters. */
+/** Completes all the prerequisites of a step, so that an example can start at the step it tests. */
 record Reaching(ExampleActs playing, Deed deed, Act.Reach goal) {
   private static final int LONGEST = 40;
 
@@ -47,7 +47,10 @@ record Reaching(ExampleActs playing, Deed deed, Act.Reach goal) {
     }
   }
 
-  /** Of several ways the one that what is to be taken leads along. */
+  /**
+   * Returns whether this alternative prerequisite is consistent with the example's {@code taking}
+   * choices.
+   */
   private boolean isMeant(After after) {
     return Optional.ofNullable(goal.taking().get(after.step()))
         .map(taken -> after.outcomes().isEmpty() || after.outcomes().contains(taken))
@@ -107,7 +110,10 @@ record Reaching(ExampleActs playing, Deed deed, Act.Reach goal) {
     return new Act.Do(duty.id(), answer, Optional.empty(), Act.Answers.filled());
   }
 
-  /** One agency is involved, and answers; where every agency is asked, all but the last have. */
+  /**
+   * Involves one agency if the step needs it, submits every agency's answer but the last, and
+   * returns the last.
+   */
   private Act byAgency(Step.Obligation duty, Owner.ByAgency each, Optional<String> answer) {
     Framework framework = playing.run().framework();
     if (each instanceof Owner.EachInvolvedAgency) {
@@ -136,7 +142,7 @@ record Reaching(ExampleActs playing, Deed deed, Act.Reach goal) {
     return asked;
   }
 
-  /** The agencies that answered an earlier step so. */
+  /** Returns the agencies that gave one of the required answers at an earlier step. */
   private Stream<String> answered(After how) {
     StepStanding earlier = standing(how.step());
     Set<String> labels =

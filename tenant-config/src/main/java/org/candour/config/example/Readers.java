@@ -21,10 +21,10 @@ import org.candour.framework.Framework;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
-/** What every part of an example needs while it is read. */
+/** The context and helpers shared by the example parsers. */
 record Readers(Framework framework, Defects defects) {
 
-  /** A text that must be one of these ids. */
+  /** Returns the id's text, reporting an error if it is not among {@code ids}. */
   String known(String what, Node.Text id, Collection<String> ids) {
     if (!ids.contains(id.text())) {
       defects.add(id.place(), Kind.DANGLING, what, id.text(), defects.nearest(id.text(), ids));
@@ -52,17 +52,17 @@ record Readers(Framework framework, Defects defects) {
     return all;
   }
 
-  /** Texts by key. */
+  /** Parses a map of texts. */
   Map<String, String> texts(Section section, String key) {
     return section.entries(key, node -> section.text(node).map(Node.Text::text).orElse(""));
   }
 
-  /** Lists of texts by key; one text stands for a list of one. */
+  /** Parses a map of sets of texts. A single text counts as a one-item list. */
   Map<String, Set<String>> lists(Section section, String key) {
     return section.entries(key, node -> list(section, node));
   }
 
-  /** The same, each in its order. */
+  /** Parses a map of lists of texts, preserving their order. */
   Map<String, List<String>> ordered(Section section, String key) {
     return section.entries(key, node -> texts(section, node));
   }
@@ -107,7 +107,7 @@ record Readers(Framework framework, Defects defects) {
     return time;
   }
 
-  /** Values of facts or questions, each as its field takes it. */
+  /** Parses values of facts or questions, each according to its field's type. */
   Map<String, Value> values(Section section, String key, Map<String, Field> fields) {
     Map<String, Value> all = new LinkedHashMap<>();
     section
@@ -134,7 +134,7 @@ record Readers(Framework framework, Defects defects) {
     return id.map(framework.reviews()::get);
   }
 
-  /** A step of this review, or a duty of the case itself. */
+  /** Looks up a step of the review, or a duty of the case itself. */
   Optional<Step> step(Optional<String> review, String step) {
     return review(review)
         .flatMap(r -> r.step(step))

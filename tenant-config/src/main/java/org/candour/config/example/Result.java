@@ -7,15 +7,15 @@ import java.util.Set;
 import org.candour.config.defect.Place;
 
 /**
- * What came of one example.
+ * The result of running one example.
  *
- * @param rules the rules it speaks for
- * @param differences what came out otherwise than expected, in words; empty: it holds
- * @param now what came out there, by its place below {@code then}; without a place it cannot be
- *     written there
- * @param about the rules behind that, the one that it turns on first
- * @param barred where something stands in the examples that is refused against what they expect, or
- *     a meeting that is not quorate
+ * @param rules the rules it covers
+ * @param differences descriptions of unmet expectations; empty if it passes
+ * @param now the actual values that differ, by path under {@code then}; an empty path cannot be
+ *     written back
+ * @param about the rules behind the differences, the decisive one first
+ * @param barred the document path of an action that was unexpectedly refused, or of a meeting that
+ *     was not quorate
  */
 public record Result(
     String id,
@@ -55,12 +55,12 @@ public record Result(
     differences = List.copyOf(differences);
   }
 
-  /** Whether everything came out as expected. */
+  /** Returns whether every expectation was met. */
   public boolean holds() {
     return differences.isEmpty();
   }
 
-  /** One line for a list. */
+  /** Returns a one-line summary. */
   public String words() {
     return "line "
         + place.line()

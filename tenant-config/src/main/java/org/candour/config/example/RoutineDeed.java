@@ -14,11 +14,11 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 
-/** Reads what happens in an example outside any review. */
+/** Parses the example actions that take place outside any review. */
 record RoutineDeed(Readers readers) {
   private static final String ONLINE = " online";
 
-  /** What the section says happens; nothing, when it says nothing. */
+  /** Parses the section's action; a no-op if it names none. */
   Act act(Section section) {
     if (section.has("held")) {
       return new Act.Hold(held(section));
@@ -79,7 +79,7 @@ record RoutineDeed(Readers readers) {
     return each(section, "fulfil", "duty", duties, text -> day(text, text.text()).map(Time::on));
   }
 
-  /** Lists of days by id. */
+  /** Parses a map from id to a list of dates, checking each id. */
   private <T> Map<String, List<T>> each(
       Section section,
       String key,

@@ -9,19 +9,19 @@ import org.candour.body.frequency.Expected;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.Recurring;
 
-/** How what comes round outside a review stands in an example, as an example writes it. */
+/** Formats the status of recurring meetings and standing duties in example notation. */
 record RoutineWords(ExampleRun run) {
-  /** How the meetings that a rule asks for stand: "by 2027-03-31", or "none". */
+  /** Returns the status of the meetings that a rule requires, such as "by 2027-03-31" or "none". */
   String of(String rule) {
     return words(meetings().filter(one -> one.rule().id().value().equals(rule)));
   }
 
-  /** The same for a duty outside any review. */
+  /** Returns the status of a standing duty. */
   String duty(String id) {
     return words(duties().filter(one -> one.id().equals(id)));
   }
 
-  /** What stands on the agenda of a body today, each with how it is taken where that is said. */
+  /** Returns a body's agenda items for today, each marked public or exempt if that is set. */
   Set<String> agenda(String body) {
     return Engine.agenda(run.framework(), body, run.today()).stream()
         .map(RoutineWords::words)
@@ -36,7 +36,7 @@ record RoutineWords(ExampleRun run) {
     };
   }
 
-  /** All of it in words. */
+  /** Returns the user-facing text of all the statuses. */
   String says() {
     return Stream.concat(meetings(), duties())
         .map(one -> one.expected().says())

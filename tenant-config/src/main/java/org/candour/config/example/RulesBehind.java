@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import org.candour.framework.Constitution;
 import org.candour.rule.Rule;
 
-/** Which rules make an example come out otherwise than it expects. */
+/** Identifies the rules that make an example's outcome differ from its expectations. */
 record RulesBehind(Then then, EngineReply said) {
 
   /**
-   * The rules behind these differences.
+   * Returns the ids of the rules behind the differences.
    *
-   * @param now what came out, by its place below {@code then}
+   * @param now the actual values, by path under {@code then}
    */
   List<String> rules(Map<List<String>, Object> now) {
     Set<String> all = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ record RulesBehind(Then then, EngineReply said) {
     return rule.map(its -> its.id().value()).stream().toList();
   }
 
-  /** Those that came in; where none did, those that fell away. */
+  /** Returns the unexpected rules or, if there are none, the expected ones that are missing. */
   private static Set<String> other(Set<String> expected, Object value) {
     Set<String> now =
         value instanceof List<?> some

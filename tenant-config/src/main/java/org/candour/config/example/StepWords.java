@@ -16,7 +16,7 @@ import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
-/** How steps stand in an example, and who sits where, in the words that examples use. */
+/** Formats the state of steps, tests and seats in example notation. */
 record StepWords(ExampleRun run, Example example) {
   private ReviewStanding review() {
     return run.standing(
@@ -85,7 +85,7 @@ record StepWords(ExampleRun run, Example example) {
         .orElse(Comparing.NONE);
   }
 
-  /** A seat with all that is not usual about it: "police x2 deputy". */
+  /** Formats a seat with its non-default properties, such as "police x2 deputy". */
   private static String words(Seat seat) {
     return seat.id()
         + (seat.places() > 1 ? " x" + seat.places() : "")

@@ -6,38 +6,37 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What an example expects. What is left empty is not looked at.
+ * The expectations of an example. Empty components are not checked.
  *
- * @param refused the ids of the rules that refuse it, or {@code authority}, {@code input}, {@code
- *     integrity} for a reason that rests on none: these and no others
- * @param marks the rules it is marked with, by kind of mark
- * @param due by rule id: a day, a moment, a window, or {@code not running}
- * @param overdue the rules that are overdue: these and no others
+ * @param refused exactly the ids of the rules that refuse the action, or {@code authority}, {@code
+ *     input} or {@code integrity} for a reason with no rule
+ * @param marks the rules flagged, by kind of flag
+ * @param due by rule id: a date, a timestamp, a window, or {@code not running}
+ * @param overdue exactly the rules that are overdue
  * @param tests by rule id: yes, no, not known
  * @param steps by step: waits, open, met, not asked, returned, with ladder
- * @param options by decision: the options that may be chosen
+ * @param options by decision: the options available
  * @param quorum quorate, not quorate, not set
- * @param missing who is missing for a quorum, in words
+ * @param missing the labels of the unmet quorum requirements
  * @param vote carried, not carried, disagreement, not set
  * @param chair the posts and agencies that may chair, or {@code not set}
- * @param seats by body: the seats there are for this case, with what is not usual about each:
- *     {@code police x2 deputy}, {@code guests no vote not counted}
- * @param settles by decision: who settles a disagreement now
- * @param tells by duty: who is told
- * @param unheld by post that every agency is to have: the agencies without one
- * @param programme by rule: how a body's meetings stand, such as {@code by 2027-03-31}
- * @param duties the same by duty outside any review
- * @param agenda by body: what stands on its agenda that day
- * @param sees by paper: people of the example who may see it now, or {@code not} and one who may
- *     not
- * @param drawn by paper: the steps it puts together, each with its agency where that is said
- * @param entries by paper: the entries that it puts in order, each with whose it is and its day
- * @param drafts the papers that are drafts now: these and no others
- * @param unseen by person: the steps that they may not see yet
- * @param opensFor people for whom the case opens
- * @param closedTo people for whom it does not
- * @param toDeclare by person: what they have still to declare before anything is shown to them
- * @param says words that the answer contains
+ * @param seats by body: the seats for this case with their non-default properties, such as {@code
+ *     police x2 deputy} or {@code guests no vote not counted}
+ * @param settles by decision: who would settle a disagreement now
+ * @param tells by duty: who is notified
+ * @param unheld by post that every agency must fill: the agencies where it is vacant
+ * @param programme by rule: the status of a body's meetings, such as {@code by 2027-03-31}
+ * @param duties by standing duty: its status, in the same notation
+ * @param agenda by body: its agenda items on that day
+ * @param sees by paper: people who can see it now, or with the prefix {@code not}, who cannot
+ * @param drawn by paper: the steps it is drawn from, each with its agency if it has one
+ * @param entries by paper: its merged entries in order, each with its agency and date
+ * @param drafts exactly the papers that are currently drafts
+ * @param unseen by person: the steps that they cannot see yet
+ * @param opensFor people who have access to the case
+ * @param closedTo people who have no access
+ * @param toDeclare by person: the declarations still required before they can see anything
+ * @param says phrases that the response must contain
  */
 record Then(
     Optional<Set<String>> refused,

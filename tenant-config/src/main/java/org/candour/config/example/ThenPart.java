@@ -7,7 +7,7 @@ import java.util.Set;
 import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 
-/** Reads what an example expects. */
+/** Parses the {@code then} section of an example. */
 record ThenPart(Readers readers) {
 
   Then then(Section section) {
@@ -41,7 +41,7 @@ record ThenPart(Readers readers) {
         List.copyOf(readers.set(section, "says")));
   }
 
-  /** What is expected where an example says nothing: that it is admitted. */
+  /** Returns the default expectation, which is only that the action is accepted. */
   static Then admitted() {
     return new Then(
         Optional.empty(),

@@ -10,19 +10,19 @@ import org.candour.time.Civil;
 import org.candour.time.On;
 import org.candour.time.When;
 
-/** Days and times as examples write them: {@code 2026-03-02} or {@code 2026-03-02 09:15}. */
+/** Parses the dates and times used in examples: {@code 2026-03-02} or {@code 2026-03-02 09:15}. */
 final class Times {
   private static final int DAY = 10;
   private static final LocalTime MORNING = LocalTime.of(9, 0);
 
   private Times() {}
 
-  /** When something happened: on a day, or at a time. */
+  /** Parses a date with an optional time. */
   static Optional<When> when(String text) {
     return day(text).map(day -> time(text).map(t -> at(day, t)).orElse(new On(day)));
   }
 
-  /** When somebody does something: nine in the morning unless it says. */
+  /** Parses a timestamp. The time defaults to 09:00, London time. */
   static Optional<Instant> moment(String text) {
     return day(text).map(day -> ((At) at(day, time(text).orElse(MORNING))).instant());
   }

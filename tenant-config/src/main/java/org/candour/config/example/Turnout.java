@@ -19,9 +19,12 @@ import org.candour.quorum.vote.Ballot;
 import org.candour.quorum.vote.Vote;
 import org.candour.quorum.vote.VotingNotSet;
 
-/** Who comes to the meetings of an example, in which seats, and how they vote. */
+/** Builds the attendees, seats and votes for an example's meetings. */
 record Turnout(ExampleRun run) {
-  /** A member where they may be, else a deputy where they may be, else a member and refused. */
+  /**
+   * Returns member if the person is eligible, otherwise deputy. Falls back to member, which the
+   * engine then refuses.
+   */
   AttendanceClass as(String who, Body body) {
     return offers(who, body, run.facts()).stream()
         .map(SeatOffer::as)
@@ -59,7 +62,7 @@ record Turnout(ExampleRun run) {
         : seated;
   }
 
-  /** Everybody with a seat votes for it unless the example says otherwise. */
+  /** Builds the votes. Every seated attendee votes in favour unless the example says otherwise. */
   List<Vote> votes(Act.Meeting meeting, List<Attendee> present, Constitution constitution) {
     boolean asked =
         meeting.votes()
@@ -95,7 +98,7 @@ record Turnout(ExampleRun run) {
         : meeting.abstain().contains(who) ? Ballot.ABSTAIN : Ballot.AYE;
   }
 
-  /** The fullest meeting of a body for this case: a member in every place that has one. */
+  /** Returns a meeting of the body with a member in every filled place. */
   Act.Meeting full(Body its) {
     Facts facts = run.facts();
     Map<String, Act.Part> present = new LinkedHashMap<>();

@@ -1,8 +1,8 @@
 /**
- * Examples: what a framework's own authors expect of it, run by the engine. Given these people,
- * facts and entries, when somebody does this or it is that day, then it is admitted, or refused for
- * these rules, and these are the dates, tests, options and verdicts. Imports the engine and the
- * readers of {@code config}.
+ * Executable examples, in which a framework's authors state what they expect of it. Each has
+ * given-when-then form: given these people, facts and entries, when a user acts or a date arrives,
+ * then the action is accepted or refused under these rules, with these deadlines, test results,
+ * options and verdicts. Depends on the engine and the framework parsers.
  */
 @NullMarked
 package org.candour.config.example;

@@ -3,15 +3,16 @@ package org.candour.config.form;
 import java.util.List;
 
 /**
- * One thing that a form asks about a part.
+ * One field in the form for a policy section.
  *
- * @param name of its field in the form; no two of a form share one
- * @param key what it sets in the document; for a choice of kinds, what tells them apart
- * @param example how it may be written; empty where that is plain
- * @param first whether it is among the few that are shown at once
- * @param names of what things there is to choose from, such as posts
- * @param words the words there are to choose from
- * @param branches the kinds to choose from, each with what it asks
+ * @param name the field name, unique within the form
+ * @param key the document key that it sets; for a choice of variants, the key that distinguishes
+ *     them
+ * @param example a sample value; empty if none is needed
+ * @param first whether it is one of the few fields shown initially
+ * @param names the kinds of thing offered as options, such as posts
+ * @param words the keywords offered as options
+ * @param branches the variants to choose from, each with its own fields
  */
 public record Blank(
     String name,
@@ -25,49 +26,48 @@ public record Blank(
     List<String> words,
     List<Branch> branches) {
 
-  /** How it is answered. */
+  /** The type of input. */
   public enum Kind {
-    /** In a few words. */
+    /** A short text. */
     TEXT,
-    /** One text a line. */
+    /** A list of texts, one per line. */
     LINES,
-    /** Named answers, one a line. The service gives them their ids. */
+    /** Option labels, one per line. Their ids are generated. */
     LABELS,
     YES_NO,
-    /** One of a few words of the language. */
+    /** One keyword from a fixed set. */
     WORD,
-    /** Any of a few words of the language. */
+    /** Any number of keywords from a fixed set. */
     WORDS,
-    /** One thing of the document, by its name. */
+    /** A reference to one item in the document, chosen by name. */
     NAME,
-    /** Any things of the document. */
+    /** References to any number of items in the document. */
     NAMES,
     DAY,
-    /** So many hours, days, weeks or months. */
+    /** A number of hours, days, weeks or months. */
     AMOUNT,
-    /** Steps, perhaps with what they must have come to. */
+    /** Steps, each with optional required outcomes. */
     STEPS,
-    /** Which of several kinds it is; each asks something else. */
+    /** A choice between variants, each with its own fields. */
     WHICH,
-    /** In which cases: a page of its own. */
+    /** A condition on cases, edited on its own page. */
     CASES,
-    /** A part with a page of its own. */
+    /** A nested section, edited on its own page. */
     PART,
-    /** Several parts, each with a page of its own. */
+    /** Several nested sections, each edited on its own page. */
     PARTS,
-    /** No form asks for it: it is changed as text. */
+    /** Has no form field and can only be edited as YAML. */
     TEXT_ONLY;
 
-    /** Whether it is asked on another page. */
     public boolean apart() {
       return this == CASES || this == PART || this == PARTS || this == TEXT_ONLY;
     }
   }
 
   /**
-   * One of several kinds.
+   * One variant of a section.
    *
-   * @param key whose presence in the document makes it this kind
+   * @param key the key whose presence in the document selects this variant
    */
   public record Branch(String key, String label, List<Blank> blanks) {
     public Branch {
@@ -81,7 +81,6 @@ public record Blank(
     branches = List.copyOf(branches);
   }
 
-  /** The same, to be answered or not. */
   Blank asked(boolean must) {
     return new Blank(name, key, kind, label, example, must, first, names, words, branches);
   }

@@ -15,14 +15,14 @@ import org.candour.config.form.Blank.Branch;
 import org.candour.config.form.Blank.Kind;
 
 /**
- * What a form asks about a part, from the published schema alone. A chain of "if this key is there,
- * then ..., else ..." becomes one question: which kind is it?
+ * The form fields of a policy section, derived from the published schema alone. An if/then/else
+ * chain on the presence of keys becomes a single choice of variant.
  *
- * @param ruled whether the part carries a rule
- * @param needsRule whether it cannot be without one
+ * @param ruled whether the section can carry a rule
+ * @param needsRule whether a rule is required
  */
 record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
-  /** The limit that stands in a step itself has a form of its own. */
+  /** The schema definition of a step's inline time limit, which has its own form. */
   static final String LIMIT = "limit keys";
 
   private static final String RULE = "rule keys";
@@ -32,12 +32,12 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
     all = List.copyOf(all);
   }
 
-  /** Those of the part of this name in the schema. */
+  /** Returns the fields for the named schema definition, cached. */
   static Blanks of(String part) {
     return PARTS.computeIfAbsent(part, name -> new Reading(Grammar.published()).whole(name));
   }
 
-  /** The keys that all of them set, whichever kinds are chosen. */
+  /** Returns the document keys that the fields can set, across all variants. */
   static Set<String> keys(List<Blank> some) {
     Set<String> keys = new LinkedHashSet<>();
     for (Blank blank : some) {
@@ -82,10 +82,13 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
       }
     }
 
-    /** What no single key tells apart is asked together; the checker says what does not fit. */
+    /**
+     * Converts an if/then/else. Variants that no single key distinguishes are shown together, and
+     * validation reports any invalid combination.
+     */
     private void chain(Map<?, ?> schema, String prefix, Map<String, Blank> into) {
       Optional<String> first = asked(schema);
-      if (schema.containsKey("x-flat")) { // it reads better as one list of questions
+      if (schema.containsKey("x-flat")) { // The schema asks for one flat list of fields.
         Set<String> before = Set.copyOf(needed);
         Stream.of("then", "else")
             .flatMap(key -> Grammar.keys(schema, key).stream())
@@ -117,7 +120,7 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
         }
       }
       branch("", here, prefix).ifPresent(branches::add);
-      if (branches.size() < 2) { // one more question, and no choice
+      if (branches.size() < 2) { // With a single variant there is no choice to offer.
         branches.stream()
             .flatMap(one -> one.blanks().stream())
             .forEach(one -> into.putIfAbsent(one.key(), one));
@@ -146,7 +149,7 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
           .toList();
     }
 
-    /** What is none of the others is the commonest. */
+    /** Moves the default variant to the front, because it is the most common. */
     private static List<Branch> commonFirst(List<Branch> branches) {
       List<Branch> all = new ArrayList<>(branches);
       all.add(0, all.remove(all.size() - 1));
@@ -176,7 +179,7 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
                       key.isEmpty() ? first.key() : key, label(schema, keyFirst(key, all)), all));
     }
 
-    /** What the kind is called stands with the key that makes it. */
+    /** Returns a variant's label, which the schema gives on its distinguishing key. */
     private String label(Map<?, ?> schema, List<Blank> blanks) {
       return kind(schema, blanks.get(0).key()).orElse(blanks.get(0).label());
     }
@@ -197,7 +200,7 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
               .findFirst();
     }
 
-    /** The one key whose presence tells the kind. */
+    /** Returns the single key whose presence selects the variant. */
     private static Optional<String> asked(Map<?, ?> schema) {
       Map<?, ?> test = Grammar.keys(schema, "if").orElse(Map.of());
       List<String> required = Grammar.texts(test, "required");
@@ -222,7 +225,7 @@ record Blanks(List<Blank> all, boolean ruled, boolean needsRule) {
           List.of());
     }
 
-    /** What has a form of its own shape needs no example. */
+    /** Returns a sample value for free-text fields. Structured inputs need none. */
     private static String example(Kind kind, Map<?, ?> schema) {
       return kind == Kind.TEXT || kind == Kind.LINES
           ? Grammar.text(schema, "x-example")

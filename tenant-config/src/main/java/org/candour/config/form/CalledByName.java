@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.candour.time.Civil;
 
 /**
- * Puts names in the place of ids, in sentences that were written for whoever edits the text.
+ * Replaces ids with display names in messages that were written for authors who edit the YAML.
  *
- * @param names what each id goes by
- * @param rules what each rule says
+ * @param names the display names, by id
+ * @param rules the text of each rule, by id
  */
 record CalledByName(Map<String, String> names, Map<String, String> rules) {
-  /** The keys that hold things by their ids. */
+  /** The keys whose values are maps keyed by id. */
   private static final Set<String> HOLDERS =
       Set.of(
           "agencies",
@@ -56,7 +56,10 @@ record CalledByName(Map<String, String> names, Map<String, String> rules) {
   private static final int LIST = 2;
   private static final int RULE = 3;
 
-  /** What may hold an id: a quotation, a list, a rule, the subject before a colon, or a word. */
+  /**
+   * Matches text that may contain an id: a quotation, a list, a rule id, the subject before a
+   * colon, or a slug.
+   */
   private static final Pattern ID =
       Pattern.compile(
           "“([^“”]+)”"
@@ -68,8 +71,8 @@ record CalledByName(Map<String, String> names, Map<String, String> rules) {
               + ")(?![\\w-])");
 
   /**
-   * The names of these texts. Where two things have one id, it is what everything may name that
-   * counts, such as an organisation, and then what the first text has.
+   * Collects the names in the given policies. If two things share an id, a globally visible one
+   * such as an organisation wins, and then the one in the first policy.
    */
   static CalledByName of(List<Manuscript> texts) {
     Map<String, String> names = new HashMap<>();
@@ -98,7 +101,6 @@ record CalledByName(Map<String, String> names, Map<String, String> rules) {
     }
   }
 
-  /** The same sentences with names. */
   String in(String sentences) {
     return ID.matcher(sentences).replaceAll(id -> Matcher.quoteReplacement(called(id)));
   }
@@ -120,7 +122,10 @@ record CalledByName(Map<String, String> names, Map<String, String> rules) {
     return names.getOrDefault(found.group(), found.group());
   }
 
-  /** An id, an answer to a step such as {@code decide=yes}, or words with an id in them. */
+  /**
+   * Substitutes within a quotation, which may be an id, a step outcome such as {@code decide=yes},
+   * or a phrase that contains ids.
+   */
   private String quoted(String text) {
     String name = names.get(text);
     if (name != null) {
@@ -142,7 +147,7 @@ record CalledByName(Map<String, String> names, Map<String, String> rules) {
             .collect(Collectors.joining(" "));
   }
 
-  /** A day in words; one that there is not stays as it was written. */
+  /** Formats an ISO date for display. An invalid date is returned unchanged. */
   private static String day(String written) {
     try {
       return Civil.words(LocalDate.parse(written));

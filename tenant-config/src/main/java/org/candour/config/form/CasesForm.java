@@ -13,30 +13,30 @@ import org.candour.config.edit.Edit;
 import org.candour.config.edit.Edits;
 
 /**
- * In which cases something holds: all, any or none of some lines. A line is a fact of the case with
- * one of its answers; what is said in another way stands as it is and has a form of its own.
+ * The form for a condition on cases: all, any or none of a list of lines. A simple line is a fact
+ * with one of its answers; a more complex one is left unchanged here and has its own form.
  *
- * @param how whether "all of", "any of" or "none of" the lines must hold
+ * @param how how the lines are combined: "all of", "any of" or "none of"
  */
 public record CasesForm(Manuscript text, String at, String how, List<Line> lines) implements Sheet {
-  /** The name of the field for how the lines go together. */
+  /** The name of the field that selects how the lines are combined. */
   public static final String HOW = "how";
 
-  /** How the names of the lines begin. */
+  /** The prefix of the lines' field names. */
   public static final String LINE = "line-";
 
   private static final String FACT = "fact";
   private static final List<String> WAYS = List.of("all of", "any of", "none of");
 
-  /** How many more lines a form offers at once. */
+  /** The number of empty lines that the form offers. */
   public static final int MORE = 2;
 
   /**
-   * One line.
+   * One line of the condition.
    *
-   * @param value what a choice says for it: a fact and an answer
-   * @param label the same in words
-   * @param at where it has a form of its own; empty where the choice says it all
+   * @param value the option value: a fact and an answer
+   * @param label the display text
+   * @param at the path of the line's own form; empty for a simple line
    */
   public record Line(String value, String label, String at, Object test) {}
 
@@ -44,7 +44,7 @@ public record CasesForm(Manuscript text, String at, String how, List<Line> lines
     lines = List.copyOf(lines);
   }
 
-  /** The form for what stands at a path, or nothing. */
+  /** Creates the form for the condition at a path, with no lines if there is none. */
   public static CasesForm of(Manuscript text, String at) {
     Object value = text.layout().value(at).orElse(List.of());
     if (value instanceof Map<?, ?> map && map.size() == 1) {
@@ -95,7 +95,7 @@ public record CasesForm(Manuscript text, String at, String how, List<Line> lines
         : List.of(is == null ? "yes" : is.toString());
   }
 
-  /** A test that is no plain line, in a few words. */
+  /** Summarises a complex condition. */
   private static String said(Manuscript text, Object test) {
     if (test instanceof Map<?, ?> map) {
       return map.get("words") instanceof String words
@@ -113,7 +113,7 @@ public record CasesForm(Manuscript text, String at, String how, List<Line> lines
         : text.lexicon().called(test.toString()).orElse(test.toString());
   }
 
-  /** What a line may say: each fact that has answers to choose from, with each of them. */
+  /** Returns the options for a line: every answer of every fact that has coded answers. */
   public List<Pick> picks() {
     return Lexicon.keys(text.lexicon().root(), "facts").entrySet().stream()
         .filter(fact -> fact.getValue() instanceof Map<?, ?>)
@@ -151,7 +151,7 @@ public record CasesForm(Manuscript text, String at, String how, List<Line> lines
         .toList();
   }
 
-  /** Without a line it is for every case. */
+  /** With no lines the condition is removed, so that every case matches. */
   @Override
   public List<Edit> edits(Sent sent) {
     List<Object> tests = new ArrayList<>();

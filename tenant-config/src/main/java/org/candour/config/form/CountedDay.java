@@ -12,11 +12,17 @@ import org.candour.pathway.TimeLimit;
 import org.candour.time.Civil;
 import org.candour.time.On;
 
-/** What a time limit comes to on a day, so that nobody has to count. */
+/**
+ * Describes the deadline that a time limit gives from a sample date, so that the author need not
+ * calculate it.
+ */
 public final class CountedDay {
   private CountedDay() {}
 
-  /** For the limit of a step that rests on this rule; none where it has no last day. */
+  /**
+   * Describes the deadline of the step's limit that has the given rule; empty if it has no last
+   * day.
+   */
   public static Optional<String> of(Framework framework, String at, String rule, LocalDate from) {
     return limits(framework, at)
         .filter(limit -> limit.rule().id().value().equals(rule))

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.candour.config.PublishedSchema;
 import org.candour.config.edit.Layout;
 
-/** The published schema, asked what may stand at a path of a document. */
+/** Looks up what the published schema allows at a path in a document. */
 final class Grammar {
   private static final String REF = "#/$defs/";
   private static final Grammar PUBLISHED = new Grammar();
@@ -29,7 +29,7 @@ final class Grammar {
     return PUBLISHED;
   }
 
-  /** What the schema says of the key at this path; none where there is no such key. */
+  /** Returns the schema of the key at a path; empty if the key is unknown. */
   Optional<Map<?, ?>> at(String path) {
     Set<Map<?, ?>> here = all(definition("framework"));
     Optional<Map<?, ?>> found = Optional.of(definition("framework"));
@@ -42,7 +42,7 @@ final class Grammar {
     return found;
   }
 
-  /** A path in steps: "reviews", "rapid", "limits", "[0]". */
+  /** Splits a path into segments, such as "reviews", "rapid", "limits", "[0]". */
   static List<String> steps(String path) {
     return path.isEmpty() ? List.of() : List.of(path.replace("[", ".[").split("\\.", -1));
   }
@@ -51,17 +51,17 @@ final class Grammar {
     return map(Objects.requireNonNull(definitions.get(name), name));
   }
 
-  /** The name that a schema refers to, if it does. */
+  /** Returns the name of the definition in the schema's {@code $ref}, if it has one. */
   static Optional<String> ref(Map<?, ?> schema) {
     return text(schema, "$ref").map(ref -> ref.substring(REF.length()));
   }
 
-  /** Whether a part of this name is a set of keys of its own. */
+  /** Returns whether the named definition is a closed set of keys. */
   boolean closed(String name) {
     return definition(name).containsKey("unevaluatedProperties");
   }
 
-  /** The schema and every schema that holds, or may hold, at the same place. */
+  /** Returns the schema and every subschema that applies, or may apply, at the same position. */
   private Set<Map<?, ?>> all(Map<?, ?> schema) {
     Set<Map<?, ?>> all = new LinkedHashSet<>();
     gather(schema, all);

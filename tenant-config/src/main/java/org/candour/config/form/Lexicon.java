@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What there is to choose from in a document, by its names. Nobody has to know an id.
+ * The items in a document that a form can offer as options, by display name, so that users need not
+ * know ids.
  *
  * @param root the whole document
  */
@@ -32,7 +33,7 @@ public record Lexicon(Map<?, ?> root) {
           "facts", "Facts of a case",
           "appointment asks", "What may be declared");
 
-  /** All there is of these kinds, as a part at this path may name it. */
+  /** Returns the options of the given kinds that the section at this path may refer to. */
   public List<Pick> picks(List<String> kinds, String at, Map<?, ?> part) {
     return kinds.stream().flatMap(kind -> picks(kind, at, part)).toList();
   }
@@ -90,7 +91,9 @@ public record Lexicon(Map<?, ?> root) {
     return fact.get("takes") instanceof String text ? text : "";
   }
 
-  /** The steps beside this part; those of every review where it belongs to none. */
+  /**
+   * Returns the steps in scope for a section, or the steps of every review if it belongs to none.
+   */
   Map<?, ?> steps(String at, Map<?, ?> part) {
     List<String> path = Grammar.steps(at);
     if (!path.isEmpty() && path.get(0).equals("case duties")) {
@@ -115,7 +118,7 @@ public record Lexicon(Map<?, ?> root) {
         .map(e -> new Pick(before + e.getKey(), name(e), group));
   }
 
-  /** The steps that something may come after, each also with each of its answers. */
+  /** Returns the possible prerequisites: each step on its own and with each of its outcomes. */
   public List<Pick> stepsWithAnswers(String at, Map<?, ?> part) {
     List<Pick> all = new ArrayList<>();
     steps(at, part)
@@ -132,7 +135,10 @@ public record Lexicon(Map<?, ?> root) {
     return all;
   }
 
-  /** What may come of the step that holds this part, or of the decision that it answers. */
+  /**
+   * Returns the outcomes of the step that contains the section, or of the decision that it
+   * endorses.
+   */
   private Stream<Pick> answers(String at, Map<?, ?> part) {
     List<String> path = Grammar.steps(at);
     int steps = path.get(0).equals("case duties") ? 0 : path.indexOf("steps");
@@ -146,14 +152,14 @@ public record Lexicon(Map<?, ?> root) {
     return outcomes(of).map(e -> new Pick((String) e.getKey(), name(e), ""));
   }
 
-  /** What a step can come to. */
+  /** Returns a step's options, answers or outcomes. */
   static Stream<Map.Entry<?, ?>> outcomes(@Nullable Object step) {
     return step instanceof Map<?, ?> its
         ? Stream.of("options", "answers", "outcomes").flatMap(k -> keys(its, k).entrySet().stream())
         : Stream.empty();
   }
 
-  /** The answers of a question, or of the fact that a test asks. */
+  /** Returns the answers of a question, or of the fact that a condition tests. */
   private Stream<Pick> own(String at, Map<?, ?> part) {
     boolean named = part.containsKey("name") || part.containsKey("takes");
     @Nullable Object fact =
@@ -173,7 +179,7 @@ public record Lexicon(Map<?, ?> root) {
         .map(question -> new Pick((String) question.getKey(), name(question), ""));
   }
 
-  /** The coded answers of a question. */
+  /** Returns the coded answers of a question. */
   static Stream<Pick> answersOf(Map<?, ?> field) {
     Map<?, ?> options = keys(field, "one of");
     return !options.isEmpty()
@@ -216,7 +222,7 @@ public record Lexicon(Map<?, ?> root) {
     }
   }
 
-  /** What the document writes somewhere, with names in place of ids. */
+  /** Returns a value from the document with its ids replaced by display names. */
   public String words(String written) {
     return capital(
         Stream.of(written.split(" ", -1))
@@ -224,12 +230,12 @@ public record Lexicon(Map<?, ?> root) {
             .collect(Collectors.joining(" ")));
   }
 
-  /** What something goes by on a page, wherever it stands. */
+  /** Returns the display name of a top-level item of any kind. */
   public Optional<String> called(String id) {
     return named().filter(e -> id.equals(e.getKey())).map(Lexicon::name).findFirst();
   }
 
-  /** What can be named from everywhere, by its ids. */
+  /** Returns the display names of the globally visible items, by id. */
   Map<String, String> everywhere() {
     Map<String, String> all = new LinkedHashMap<>();
     named().forEach(e -> all.putIfAbsent((String) e.getKey(), name(e)));
@@ -241,12 +247,15 @@ public record Lexicon(Map<?, ?> root) {
         .flatMap(kind -> keys(root, kind).entrySet().stream());
   }
 
-  /** What a part is called: by its name, or by what is done, decided or answered in it. */
+  /** Returns an entry's display name, falling back to its id in words. */
   static String name(Map.Entry<?, ?> entry) {
     return name(entry.getValue()).orElse(start((String) entry.getKey()));
   }
 
-  /** The name of a part, where it has one. */
+  /**
+   * Returns a section's {@code name}, {@code duty}, {@code decision} or {@code endorsement}, if it
+   * has one.
+   */
   static Optional<String> title(Object part) {
     return part instanceof Map<?, ?> its
         ? Stream.of("name", "duty", "decision", "endorsement")
@@ -255,7 +264,10 @@ public record Lexicon(Map<?, ?> root) {
         : Optional.empty();
   }
 
-  /** What a part goes by, if it has a name. */
+  /**
+   * Returns a section's display name: its title, its rule text, or the value itself if it is a
+   * text.
+   */
   public static Optional<String> name(Object part) {
     if (part instanceof Map<?, ?> its) {
       return title(part)
@@ -264,17 +276,16 @@ public record Lexicon(Map<?, ?> root) {
     return part instanceof String text ? Optional.of(text) : Optional.empty();
   }
 
-  /** What a part holds below a key; nothing where that holds no keys. */
+  /** Returns the map under a key; empty if the value is not a map. */
   public static Map<?, ?> keys(Map<?, ?> part, String key) {
     return part.get(key) instanceof Map<?, ?> its ? its : Map.of();
   }
 
-  /** An id as words, with a capital. */
+  /** Turns an id into capitalised words. */
   static String start(String words) {
     return capital(words.replace('-', ' '));
   }
 
-  /** The same words with a capital. */
   public static String capital(String words) {
     return words.isEmpty()
         ? words

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.config.edit.Layout;
 
-/** A policy while it is written: its text, and the names of all that is in it. */
+/** A policy being edited: its YAML text, its layout and the names of the items in it. */
 public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
-  /** A document; none where its text cannot be read, which only whoever edits the text can mend. */
+  /** Parses a policy; empty if the text is invalid, which can only be fixed by editing the YAML. */
   public static Optional<Manuscript> of(String yaml) {
     return Layout.of(yaml)
         .map(
             its -> new Manuscript(yaml, its, new Lexicon((Map<?, ?>) its.value("").orElseThrow())));
   }
 
-  /** The keys of a part; none where it has none, or is not there. */
+  /** Returns the entries of the section at a path; empty if it is absent or not a map. */
   public Map<String, Object> keys(String at) {
     Map<String, Object> keys = new LinkedHashMap<>();
     if (layout.value(at).orElse("") instanceof Map<?, ?> its) {
@@ -26,14 +26,14 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
     return keys;
   }
 
-  /** Where a rule is stated in full. */
+  /** Returns the path at which a rule is defined in full. */
   public Optional<String> stated(String rule) {
     return carrying(rule, "").stream()
         .filter(path -> layout.has(Manuscript.below(path, "says")))
         .findFirst();
   }
 
-  /** The parts below a path that state or name a rule. */
+  /** Returns the paths of the sections under {@code below} that define or refer to a rule. */
   List<String> carrying(String rule, String below) {
     return layout.paths().stream()
         .filter(path -> path.equals("rule") || path.endsWith(".rule"))
@@ -45,8 +45,8 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
   }
 
   /**
-   * Whether what stands at a path is one of several, which can be taken out. The only one may stand
-   * there without a list.
+   * Returns whether the node at a path is a removable member of a collection. A sole member may be
+   * written without a list.
    */
   public boolean listed(String at) {
     boolean alone =
@@ -55,7 +55,7 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
     return alone || (layout.has(at) && !above(at).isEmpty() && lists(above(at), schema -> true));
   }
 
-  /** Where the newest of what a path lists stands, which an older text does not have. */
+  /** Returns the path of the last child of {@code at} that the older text does not have. */
   public Optional<String> added(String at, Manuscript older) {
     return layout.paths().stream()
         .filter(path -> !path.isEmpty() && above(path).equals(at) && !older.layout.has(path))
@@ -70,7 +70,7 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
         .isPresent();
   }
 
-  /** Every id of a rule there is. */
+  /** Returns every rule id. */
   List<String> rules() {
     return layout.paths().stream()
         .filter(path -> path.endsWith(".rule"))
@@ -80,7 +80,7 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
         .toList();
   }
 
-  /** What a part belongs to, in words: "Review of a fall, Meeting". */
+  /** Returns a section's breadcrumb, such as "Review of a fall, Meeting". */
   public String trail(String at) {
     List<String> names = new ArrayList<>();
     for (String path = at; !path.isEmpty(); path = above(path)) {
@@ -93,7 +93,7 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
     return String.join(", ", names);
   }
 
-  /** What stands at a path goes by this. */
+  /** Returns how a message refers to the node at a path: by its quoted name, or by its kind. */
   public String called(String at) {
     if (OwnLimit.isAt(at)) {
       return "this " + PartWords.a(Blanks.LIMIT).replaceFirst("^an? ", "");
@@ -108,20 +108,18 @@ public record Manuscript(String yaml, Layout layout, Lexicon lexicon) {
                 .orElse("this"));
   }
 
-  /** The partnership's own documents, by the names that rules cite them with. */
+  /** Returns the partnership's source documents, by the names that rules cite. */
   public List<Pick> documents() {
     return Lexicon.keys(lexicon.root(), "documents").entrySet().stream()
         .map(e -> new Pick((String) e.getKey(), Lexicon.name(e), ""))
         .toList();
   }
 
-  /** The path of what holds a part. */
   public static String above(String path) {
     int cut = Math.max(path.lastIndexOf('.'), path.endsWith("]") ? path.lastIndexOf('[') : -1);
     return cut < 0 ? "" : path.substring(0, cut);
   }
 
-  /** The last step of a path. */
   static String last(String path) {
     return path.substring(above(path).length()).replaceFirst("^\\.", "");
   }

@@ -19,17 +19,17 @@ import org.candour.config.part.OtherForm;
 import org.candour.config.tree.Yaml;
 
 /**
- * An answer of a form that the policy cannot say so. The reader of policies is asked, so that each
- * kind of field takes what the language takes, and nothing else.
+ * A submitted value that would make the policy invalid. Values are validated by applying them and
+ * parsing the result, so a field accepts exactly what the framework language does.
  *
- * @param field the name of the field that it was given in
- * @param typed whether it was typed there, not chosen
+ * @param field the name of the form field
+ * @param typed whether the value was typed rather than selected
  */
 record Misfit(String field, boolean typed, Defect defect) {
-  /** What is said of a choice that no page offers. */
+  /** The error message for a value that was not among the options. */
   static final String CHOOSE = "Choose one of the answers";
 
-  /** Where the keys of a rule are asked for. */
+  /** The form field for each key of a rule. */
   private static final Map<String, String> OF_RULES =
       Map.of(
           "rule", RuleForm.SAME,
@@ -39,7 +39,9 @@ record Misfit(String field, boolean typed, Defect defect) {
           "assumed", RuleForm.ASSUMED,
           "set aside by", RuleForm.ASIDE);
 
-  /** What is read and yet no answer to a question: it is missing, or stands elsewhere. */
+  /**
+   * Kinds of error that concern a missing value or another place, rather than a submitted value.
+   */
   private static final Set<Kind> NO_ANSWERS =
       Set.of(
           Kind.MISSING,
@@ -55,7 +57,7 @@ record Misfit(String field, boolean typed, Defect defect) {
     }
   }
 
-  /** All that these answers would bring into the policy. */
+  /** Returns the errors that the submission would introduce into the policy. */
   static List<Misfit> all(PartForm form, Sent sent) {
     List<Edit> edits = form.edits(sent);
     if (edits.isEmpty()) {
@@ -83,7 +85,7 @@ record Misfit(String field, boolean typed, Defect defect) {
         .orElseGet(unread::all);
   }
 
-  /** What was typed as people write it, such as "six", as the policy has it. */
+  /** Converts informal input, such as "six", to the policy's notation if that makes it valid. */
   static Sent understood(PartForm form, Sent sent) {
     Map<String, String> meant = new HashMap<>();
     for (Misfit one : all(form, sent)) {
@@ -101,7 +103,9 @@ record Misfit(String field, boolean typed, Defect defect) {
     return other;
   }
 
-  /** What to do, at each field. What does not go together is said where nothing else is wrong. */
+  /**
+   * Returns the field errors. Invalid combinations are reported only if there are no other errors.
+   */
   static List<Wrong> wrong(PartForm form, Sent sent) {
     List<Misfit> all = all(form, sent);
     List<Misfit> own =
@@ -121,7 +125,7 @@ record Misfit(String field, boolean typed, Defect defect) {
         });
   }
 
-  /** The field that asks for what stands at the place of a defect. */
+  /** Maps a validation error to the form field for its location. */
   private static Optional<Misfit> at(PartForm form, Sent sent, Defect defect) {
     String path = defect.place().path();
     String last = Manuscript.last(path.replaceFirst("(\\[\\d+])+$", ""));
@@ -138,7 +142,10 @@ record Misfit(String field, boolean typed, Defect defect) {
     return blank.kind() == Blank.Kind.TEXT || blank.kind() == Blank.Kind.LINES;
   }
 
-  /** The key of the part that a defect is about. What cannot stand together names it itself. */
+  /**
+   * Returns the section key that an error concerns. An invalid combination names the key in its
+   * arguments.
+   */
   private static String key(PartForm form, String path, Defect defect) {
     return Grammar.steps(path.substring(form.at().length())).stream()
         .filter(step -> !step.isEmpty())

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.candour.config.part.OtherForm;
 
 /**
- * How many make a quorum, as people say it. “A majority” is one answer to that question, where the
- * policy has “more than: half”; and of whom a share is taken it says as “of seats”.
+ * Maps between everyday quorum wording and the policy's keys. "A majority" is stored as {@code more
+ * than: half}, and the group that a share is taken from as {@code of seats}.
  */
 final class MoreThanHalf {
   private static final String LEAST = "at-least";
@@ -28,7 +28,10 @@ final class MoreThanHalf {
 
   private MoreThanHalf() {}
 
-  /** What the form shows, with a majority in the field that asks how many. */
+  /**
+   * Returns the form's values with {@code more than: half} shown as "a majority" in the "at least"
+   * field.
+   */
   static Map<String, List<String>> shown(PartForm form, Map<String, List<String>> shown) {
     if (!QUORUMS.contains(form.part()) || !List.of(HALF).equals(shown.get(MORE))) {
       return shown;
@@ -39,7 +42,7 @@ final class MoreThanHalf {
     return all;
   }
 
-  /** What was answered, as the policy has it. */
+  /** Converts the submitted values to the policy's keys. */
   static Sent said(PartForm form, Sent sent) {
     if (!QUORUMS.contains(form.part())) {
       return sent;
@@ -57,7 +60,7 @@ final class MoreThanHalf {
     return name -> meant.containsKey(name) ? meant.get(name) : sent.all(name);
   }
 
-  /** A share of whom nobody could tell how many there are. */
+  /** Rejects a share of a group whose size cannot be determined. */
   static List<Wrong> wrong(PartForm form, Sent sent) {
     return QUORUMS.contains(form.part()) && isShare(sent) && !sent.text(OF).isEmpty()
         ? List.of(

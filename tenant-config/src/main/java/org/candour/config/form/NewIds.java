@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ids that the service gives. They never change: cases name them. */
+/** Generates ids for new policy items and rules. An id never changes, because cases refer to it. */
 final class NewIds {
   private static final int LONGEST = 40;
   private static final Pattern RULE = Pattern.compile("(.*?)([0-9]+)$");
 
   private NewIds() {}
 
-  /** An id made of a name, other than those that are taken. */
+  /** Derives a slug from a name, adding a number if it is already taken. */
   static String of(String name, Collection<?> taken) {
     String plain =
         Normalizer.normalize(name, Normalizer.Form.NFD)
@@ -34,7 +34,7 @@ final class NewIds {
     return id.substring(0, end < 1 ? LONGEST : end);
   }
 
-  /** The next free number beside a rule, written as its neighbours are. */
+  /** Returns the next free rule id in the same series and format as {@code beside}. */
   static String rule(String beside, Collection<String> taken) {
     Matcher parts = RULE.matcher(beside);
     String family = parts.matches() ? parts.group(1) : beside + "-";

@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.candour.config.edit.Edit;
 
 /**
- * A document of the partnership that its policy does not name yet, given where a rule is rested on
- * it. A new partnership has no other.
+ * A source document that the policy does not list yet, entered on the form of a rule that cites it.
+ * For a new partnership this is the only option.
  */
 public record OwnDocument(Manuscript text, Sent sent) {
-  /** What is chosen in place of a document that is there. */
+  /** The option value for entering a new document. */
   public static final String OWN = "our own document";
 
   public static final String NAME = "rule-own-name";
@@ -39,7 +39,10 @@ public record OwnDocument(Manuscript text, Sent sent) {
     return sent.text(NAME) + (sent.text(LINK).isEmpty() ? "" : ", " + sent.text(LINK));
   }
 
-  /** What rules cite it by. What comes after a comma there is a place in it. */
+  /**
+   * Returns the unique key that rules cite. It has no commas, because in a citation a comma
+   * introduces a location in the document.
+   */
   private String key() {
     String plain = sent.text(NAME).replaceAll("[^\\p{L}\\p{N}’'()-]+", " ").strip();
     String key = plain.substring(0, Math.min(LONGEST, plain.length())).strip();
@@ -50,7 +53,7 @@ public record OwnDocument(Manuscript text, Sent sent) {
     return key;
   }
 
-  /** What was sent, with the document by the name that rules cite it with. */
+  /** Returns the submission with the new document's key as the selected document. */
   Sent named() {
     String key = isMeant() ? key() : "";
     return isMeant()
@@ -58,7 +61,7 @@ public record OwnDocument(Manuscript text, Sent sent) {
         : sent;
   }
 
-  /** Adds it to the documents of the policy. */
+  /** Returns the edits that add the document to the policy. */
   List<Edit> edits() {
     if (!isMeant() || text.keys("documents").containsKey(key())) {
       return List.of();

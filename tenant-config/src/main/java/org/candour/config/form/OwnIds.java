@@ -15,18 +15,19 @@ import org.candour.config.edit.Edit;
 import org.candour.config.edit.Edits;
 
 /**
- * Ids for new parts that others have given to new parts of another kind. A form makes one of the
- * name, so two people who add an organisation and a body of one name are given the same.
+ * Renames new items whose ids another user has concurrently given to items of a different kind.
+ * Forms derive ids from names, so an organisation and a body added under the same name would
+ * collide.
  *
- * @param policy the text with ids of its own
- * @param given the id that each has now, by the one that it had
+ * @param policy the text with unique ids
+ * @param given the new ids, by old id
  */
 public record OwnIds(String policy, Map<String, String> given) {
 
   /**
-   * Mine, in which nothing new has the id of something else in the newest text.
+   * Renames the new items in the user's text whose ids collide with the newest text.
    *
-   * @param base what both were made from
+   * @param base the common ancestor of the two texts
    */
   public static OwnIds of(String base, String newest, String mine) {
     if (base.equals(newest) || base.equals(mine)) {
@@ -42,7 +43,8 @@ public record OwnIds(String policy, Map<String, String> given) {
     String changed = mine;
     Map<String, String> given = new HashMap<>();
     List<String> paths = new ArrayList<>(own.get().layout().paths());
-    Collections.reverse(paths); // what is in a part first, which is found by the part's old id
+    Collections.reverse(
+        paths); // Rename children first, because their paths contain the parent's old id.
     for (String path : paths) {
       if (!old.contains(path) && isTaken(path, old, own.get(), theirs.get())) {
         String id = id(path, old, own.get(), theirs.get());
@@ -56,7 +58,7 @@ public record OwnIds(String policy, Map<String, String> given) {
     return new OwnIds(changed, given);
   }
 
-  /** The examples beside it, which speak of them too. */
+  /** Applies the renames to the policy's examples. */
   public String examples(String yaml) {
     String examples = yaml;
     for (Map.Entry<String, String> one : given.entrySet()) {
@@ -68,7 +70,7 @@ public record OwnIds(String policy, Map<String, String> given) {
     return examples;
   }
 
-  /** Whether it is the id of something else that is new there, and that mine does not have. */
+  /** Returns whether the id belongs to a different new item that only the other text has. */
   private static boolean isTaken(String path, Set<String> old, Manuscript mine, Manuscript theirs) {
     String place = Manuscript.above(path);
     String id = Manuscript.last(path);
@@ -78,7 +80,10 @@ public record OwnIds(String policy, Map<String, String> given) {
         .anyMatch(other -> SharedIds.apart(place, Manuscript.above(other)));
   }
 
-  /** The id that it was given there before, where it is sent again, or the next that is free. */
+  /**
+   * Returns the id already assigned to this item if it is being resubmitted, otherwise the next
+   * free one.
+   */
   private static String id(String path, Set<String> old, Manuscript mine, Manuscript theirs) {
     String place = Manuscript.above(path);
     Object value = mine.layout().value(path).orElseThrow();
@@ -92,7 +97,9 @@ public record OwnIds(String policy, Map<String, String> given) {
         .orElseGet(() -> NewIds.of(Manuscript.last(path), taken));
   }
 
-  /** The same under another id, wherever it is named; as it is, where that cannot be told. */
+  /**
+   * Renames an item and all references to it. Returns the text unchanged if that would add errors.
+   */
   private static String named(String yaml, String path, String id) {
     Manuscript text = Manuscript.of(yaml).orElseThrow();
     String was = Manuscript.last(path);
@@ -105,7 +112,7 @@ public record OwnIds(String policy, Map<String, String> given) {
     return defects(renamed) > defects(yaml) ? yaml : renamed;
   }
 
-  /** Whether the language names parts of the policy there. */
+  /** Returns whether the schema allows a reference at this path. */
   private static boolean names(String at) {
     return Grammar.published()
         .at(at.replaceFirst("\\[\\d+]$", ""))
@@ -113,7 +120,7 @@ public record OwnIds(String policy, Map<String, String> given) {
         .isPresent();
   }
 
-  /** "hospital", and "chair of hospital" too. */
+  /** Rewrites a reference, either bare ("hospital") or in a phrase ("chair of hospital"). */
   private static Optional<Edit> put(Manuscript text, String at, String was, String id) {
     return text.layout()
         .value(at)

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The time limit that stands in a step itself, among its other keys. It goes by the path of any of
- * its keys, and is changed and taken out as a whole.
+ * A time limit written inline among a step's other keys. It is addressed by the path of any of its
+ * keys, and is changed or removed as a unit.
  */
 final class OwnLimit {
   private static final Set<String> STEPS = Set.of("step", "case duty");
@@ -14,17 +14,17 @@ final class OwnLimit {
 
   private OwnLimit() {}
 
-  /** Whether a path is one of its keys. */
+  /** Returns whether the path is a key of an inline limit. */
   static boolean isAt(String at) {
     return KEYS.contains(Manuscript.last(at)) && isStep(Manuscript.above(at));
   }
 
-  /** Where it goes by; nothing where a step has none of its own. */
+  /** Returns the path that addresses a step's inline limit; empty if it has none. */
   static Optional<String> in(Manuscript text, String step) {
     return isStep(step) ? keys(text, step).stream().findFirst() : Optional.empty();
   }
 
-  /** All that stands in the document for what goes by a path. */
+  /** Expands a key of an inline limit to all of its keys. Any other path is returned alone. */
   static List<String> paths(Manuscript text, String at) {
     return isAt(at) ? keys(text, Manuscript.above(at)) : List.of(at);
   }

@@ -14,11 +14,11 @@ import org.candour.config.edit.Edit;
 import org.candour.config.edit.Edits;
 
 /**
- * Numbers for new rules that others have given to rules of theirs. A form gives the next one that
- * is free in the text it was opened on, so two people may be given the same; and cases name rules
- * by them, in every version.
+ * Renumbers new rules whose numbers another user has concurrently taken. A form assigns the next
+ * number free in the text that it was opened on, so two users can get the same one. Cases refer to
+ * rules by number across all versions.
  *
- * @param given the number that each has now, by the one that it had
+ * @param given the new numbers, by old number
  */
 public record OwnNumbers(Map<String, String> given) {
   private static final Pattern RULE =
@@ -27,11 +27,11 @@ public record OwnNumbers(Map<String, String> given) {
   private static final Set<String> NAMING = Set.of("rule", "also carries");
 
   /**
-   * Those that a text needs.
+   * Computes the renumbering that the user's text needs.
    *
-   * @param base what it was made from: a rule that it has is not new
-   * @param newest what it becomes part of
-   * @param published the texts of versions, each of which may have taken a number
+   * @param base the text it was derived from, whose rules are not new
+   * @param newest the text it is being merged into
+   * @param published the texts of existing versions, any of which may have taken a number
    */
   public static OwnNumbers of(String base, String newest, String mine, List<String> published) {
     Set<String> fresh = rules(mine);
@@ -72,12 +72,18 @@ public record OwnNumbers(Map<String, String> given) {
     return rules;
   }
 
-  /** What the same part says is the same rule, if in other words. */
+  /**
+   * Returns whether the other text uses the number for a different rule. A rule in the same section
+   * is the same rule, even if reworded.
+   */
   private static boolean isAnother(Manuscript mine, String at, Manuscript text, String rule) {
     return text.stated(rule).filter(where -> !isSame(mine, at, text, where)).isPresent();
   }
 
-  /** Places in a list tell nothing: two people may each have added one. */
+  /**
+   * Inside a list, also compares the wording, because two users may each have added an item at the
+   * same index.
+   */
   private static boolean isSame(Manuscript mine, String at, Manuscript text, String where) {
     return at.equals(where) && (!at.contains("[") || said(mine, at).equals(said(text, at)));
   }
@@ -86,7 +92,7 @@ public record OwnNumbers(Map<String, String> given) {
     return text.layout().value(Manuscript.below(at, "says"));
   }
 
-  /** The number that the same part has in the newest text, where it was given one before. */
+  /** Returns the number that the same section already has in the newest text, if any. */
   private static Optional<String> there(Manuscript mine, String at, String newest) {
     return Manuscript.of(newest)
         .filter(text -> said(text, at).isPresent() && isSame(mine, at, text, at))
@@ -94,7 +100,7 @@ public record OwnNumbers(Map<String, String> given) {
         .map(String::valueOf);
   }
 
-  /** The policy with them, wherever it names those rules. */
+  /** Applies the renumbering to every rule reference in the policy. */
   public String policy(String yaml) {
     return given.isEmpty()
         ? yaml
@@ -122,11 +128,17 @@ public record OwnNumbers(Map<String, String> given) {
         .map(rule -> new Edit.Put(path, given.getOrDefault(rule, rule)));
   }
 
-  /** The examples with them. They name rules in many places, also as keys. */
+  /**
+   * Applies the renumbering to the examples by text search, because they name rules in many places,
+   * including keys.
+   */
   public String examples(String yaml) {
     String rules =
         given.keySet().stream()
-            .filter(rule -> rule.matches(".*[A-Za-z].*")) // a plain number may count anything
+            .filter(
+                rule ->
+                    rule.matches(
+                        ".*[A-Za-z].*")) // Skip purely numeric ids, which could match any number.
             .map(Pattern::quote)
             .collect(Collectors.joining("|"));
     return rules.isEmpty()

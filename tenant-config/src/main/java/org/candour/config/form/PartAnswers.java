@@ -8,11 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.form.Blank.Kind;
 
-/** What was answered in the form for a part, and what is wrong with it. */
+/** Validates a submission of a policy section's form. */
 record PartAnswers(PartForm form, Sent sent) {
   static final String NO_NAME = "Enter a name with letters in it";
 
-  /** What is missing or was never offered, and at the other fields what the policy cannot say. */
+  /**
+   * Returns errors for missing values and options that were not offered and, on the other fields,
+   * for values that would make the policy invalid.
+   */
   List<Wrong> wrong() {
     List<Wrong> wrong = new ArrayList<>();
     form.rule().map(its -> its.sent(sent).wrong(sent)).ifPresent(wrong::addAll);
@@ -20,7 +23,7 @@ record PartAnswers(PartForm form, Sent sent) {
     List<Wrong> own =
         form.rule().map(its -> new OwnDocument(form.text(), sent).wrong()).orElse(List.of());
     wrong.addAll(own);
-    if (own.isEmpty()) { // without its name there is no text to read
+    if (own.isEmpty()) { // The edited policy cannot be built without a valid source document.
       Set<String> known = wrong.stream().map(Wrong::name).collect(Collectors.toSet());
       boolean unruled = known.stream().anyMatch(PartAnswers::isOfRule);
       Misfit.wrong(form, sent).stream()
@@ -41,7 +44,10 @@ record PartAnswers(PartForm form, Sent sent) {
             .ifPresentOrElse(
                 branch -> wrong(branch.blanks(), wrong),
                 () -> {
-                  if (blank.first() || blank.needed()) { // the others wait behind “More”
+                  if (blank.first()
+                      || blank
+                          .needed()) { // The other choices are collapsed under "More" and are
+                                       // optional.
                     wrong.add(new Wrong(blank.name(), "Choose one: " + blank.label()));
                   }
                 });
@@ -57,12 +63,12 @@ record PartAnswers(PartForm form, Sent sent) {
     }
   }
 
-  /** Whether it is something, and yet nothing that anybody could call something. */
+  /** Returns whether the text is non-empty but has no letter or digit. */
   static boolean isNoName(String said) {
     return !said.isEmpty() && said.codePoints().noneMatch(Character::isLetterOrDigit);
   }
 
-  /** Whether a thing of the policy was chosen that was not offered, and does not stand there. */
+  /** Returns whether a submitted reference is neither an offered option nor the current value. */
   private boolean isStrange(Blank blank) {
     if (blank.kind() != Kind.NAME && blank.kind() != Kind.NAMES) {
       return false;

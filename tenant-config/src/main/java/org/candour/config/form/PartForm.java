@@ -12,12 +12,12 @@ import org.candour.config.form.Blank.Branch;
 import org.candour.config.form.Blank.Kind;
 
 /**
- * The form for one part of a policy: the rule behind it, and what the schema says that it holds.
+ * The form for one section of a policy: its rule and the fields that the schema defines for it.
  *
- * @param at where the part stands, or what it is to be added to
- * @param part its name in the schema
- * @param adding whether it is new
- * @param value what stands there now
+ * @param at the section's path, or that of the collection it is being added to
+ * @param part the name of its schema definition
+ * @param adding whether the section is new
+ * @param value its current entries
  */
 public record PartForm(
     Manuscript text,
@@ -28,18 +28,18 @@ public record PartForm(
     List<Blank> blanks,
     Optional<RuleForm> rule)
     implements Sheet {
-  /** What a part says when it is written as one text. */
+  /** For each section that can be written as a single text, the key that the text sets. */
   private static final Map<String, String> ALONE =
       Map.of("option", "name", "what a step must contain", "name", "chair", "post");
 
   private static final Set<String> NOTHING = Set.of("not set", "none");
 
-  /** The form for what stands at a path. */
+  /** Creates the form for editing the section at a path. */
   public static PartForm of(Manuscript text, String at, String part) {
     return form(text, at, part, false, named(text, at, part));
   }
 
-  /** The form for one more of what a path lists. */
+  /** Creates the form for adding a section to the collection at a path. */
   public static PartForm adding(Manuscript text, String at, String part) {
     return form(text, at, part, true, Map.of());
   }
@@ -58,14 +58,18 @@ public record PartForm(
         value,
         blanks.all().stream()
             .filter(one -> !ofQuestion.contains(one.name()))
-            .filter(one -> !at.isEmpty() || one.kind() != Kind.LABELS) // lists of their own
+            .filter(
+                one ->
+                    !at.isEmpty()
+                        || one.kind()
+                            != Kind.LABELS) // At the root these are edited as separate lists.
             .toList(),
         Optional.of(
                 RuleForm.of(text, adding ? "" : at, blanks.needsRule() && !ALONE.containsKey(part)))
             .filter(its -> blanks.ruled() || part.equals(Blanks.LIMIT)));
   }
 
-  /** A part of which only one thing is said may be written as that alone. */
+  /** Returns the section's entries, expanding the single-text shorthand. */
   private static Map<String, Object> named(Manuscript text, String at, String part) {
     Object value = text.layout().value(at).orElse("");
     boolean isPlain = value instanceof String said && !said.isEmpty() && !NOTHING.contains(said);
@@ -105,7 +109,7 @@ public record PartForm(
     return wrong(said).isEmpty() ? said : Misfit.understood(this, said);
   }
 
-  /** What is taken out where it goes as a whole; nothing where it cannot. */
+  /** Returns the path to delete to remove the whole section; empty if it cannot be removed. */
   public Optional<String> removable() {
     if (adding) {
       return Optional.empty();
@@ -113,18 +117,18 @@ public record PartForm(
     return part.equals(Blanks.LIMIT) ? OwnLimit.in(text, at) : Optional.of(at).filter(text::listed);
   }
 
-  /** What it says where it is written as one text. */
+  /** Returns the key that the single-text shorthand sets; empty if there is none. */
   String alone() {
     return ALONE.getOrDefault(part, "");
   }
 
-  /** The kind that was chosen, or that it is. */
+  /** Returns the variant selected in the submission. */
   Optional<Branch> chosen(Blank which, Sent sent) {
     String said = sent.text(which.name());
     return which.branches().stream().filter(branch -> branch.key().equals(said)).findFirst();
   }
 
-  /** The kind that it is now; the first one is what none of the others is. */
+  /** Returns the variant that the value currently has. The first variant is the default. */
   public static Optional<Branch> now(Blank which, Map<?, ?> value) {
     List<Branch> all = which.branches();
     Optional<Branch> told =
@@ -151,7 +155,7 @@ public record PartForm(
     return edits;
   }
 
-  /** What may stand there instead of a part: "not set". */
+  /** Returns the keyword that can replace the section, such as "not set". */
   public static Optional<String> silence(String at) {
     return Grammar.published()
         .at(at)
@@ -184,7 +188,7 @@ public record PartForm(
     }
   }
 
-  /** What the other kinds ask falls away. */
+  /** Applies the selected variant and removes the keys of the others. */
   private void fill(Blank which, Branch branch, Sent sent, Map<String, Object> now) {
     Set<String> mine = Blanks.keys(branch.blanks());
     which.branches().stream()
@@ -213,7 +217,7 @@ public record PartForm(
     }
   }
 
-  /** The rule nearest above, whose number the new one follows. */
+  /** Returns the id of the nearest enclosing rule, whose numbering a new rule continues. */
   private String neighbour() {
     for (String path = at; !path.isEmpty(); path = Manuscript.above(path)) {
       Object rule = text.keys(path).get("rule");
@@ -245,7 +249,7 @@ public record PartForm(
     return text.layout().has(at) ? new Edit.Put(at, all) : first(at, all);
   }
 
-  /** Writes what is not there yet, with the parts above it that are not there either. */
+  /** Adds a value at a new path, creating any missing parents. */
   private Edit first(String path, Object value) {
     String above = Manuscript.above(path);
     return above.isEmpty() || text.layout().has(above)

@@ -8,21 +8,21 @@ import java.util.Optional;
 import org.candour.config.form.Blank.Kind;
 
 /**
- * What a part is, and what can be done with it as a whole.
+ * Describes a policy section and the actions available on it as a whole.
  *
- * @param what it is, such as "a seat"; empty where it has no form
- * @param removable whether it is one of several and can be taken out
- * @param adds what can be added to it
+ * @param what its kind, such as "a seat"; empty if it has no form
+ * @param removable whether it is a removable member of a collection
+ * @param adds the items that can be added to it
  */
 public record PartWords(String what, boolean removable, List<Add> adds) {
-  /** One more of something, such as "a question". */
+  /** An item that can be added, such as "a question". */
   public record Add(String what, String at) {}
 
   public PartWords {
     adds = List.copyOf(adds);
   }
 
-  /** What stands at a path, or would. */
+  /** Describes the section at a path, whether or not it exists yet. */
   public static PartWords of(Manuscript text, String at) {
     Optional<Map<?, ?>> schema = at.isEmpty() ? Optional.empty() : Grammar.published().at(at);
     Optional<Takes> takes = schema.map(its -> Takes.of(Grammar.published(), its));
@@ -47,17 +47,20 @@ public record PartWords(String what, boolean removable, List<Add> adds) {
     return new PartWords(a(part.get()), text.listed(at), adds);
   }
 
-  /** The name in the schema of the part at a path, or of each of those that it lists. */
+  /**
+   * Returns the schema definition name of the section at a path, or of the members of the
+   * collection there.
+   */
   public static Optional<String> part(String at) {
     return Grammar.published()
         .at(at)
         .flatMap(schema -> Takes.of(Grammar.published(), schema).part());
   }
 
-  /** What a part of this name in the schema is called: "a seat". */
+  /** Returns the display name of a schema definition, such as "a seat". */
   public static String a(String part) {
     if (part.equals(Blanks.LIMIT)) {
-      return a("limit"); // it stands in the step itself
+      return a("limit"); // A limit written inline in a step.
     }
     String title =
         Grammar.text(Grammar.published().definition(part), "title").orElse(Lexicon.start(part));

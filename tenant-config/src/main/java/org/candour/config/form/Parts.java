@@ -9,19 +9,19 @@ import java.util.stream.Collectors;
 import org.candour.config.form.Blank.Kind;
 
 /**
- * The parts that stand at one place, to choose one of them.
+ * The sections in one collection, listed for the user to choose from.
  *
- * @param title what is asked about them
- * @param what one more of them is, such as "a seat"; empty where none can be added
+ * @param title the heading
+ * @param what the name of a new item, such as "a seat"; empty if none can be added
  */
 public record Parts(String title, List<Line> lines, String what) {
   private static final int LONGEST = 160;
 
   /**
-   * One part.
+   * One section in the list.
    *
-   * @param sub what it says, in a few words
-   * @param alone whether its path is that of the whole list, which has only this
+   * @param sub a short summary of its content
+   * @param alone whether it is the only member and so has the collection's own path
    */
   public record Line(String at, String name, String sub, boolean alone, boolean removable) {}
 
@@ -29,7 +29,7 @@ public record Parts(String title, List<Line> lines, String what) {
     lines = List.copyOf(lines);
   }
 
-  /** Those at a path; all that a policy consists of for the path of the whole. */
+  /** Lists the sections at a path, or the policy's top-level sections for the root. */
   public static Parts of(Manuscript text, String at) {
     if (at.isEmpty()) {
       return whole();
@@ -58,7 +58,7 @@ public record Parts(String title, List<Line> lines, String what) {
     return new Parts(title, lines, what);
   }
 
-  /** The time limit that stands in the step itself, by its keys. */
+  /** Returns the entries of a step's inline time limit. */
   private static Map<String, Object> limit(Manuscript text, String own) {
     Map<String, Object> keys = new LinkedHashMap<>(text.keys(Manuscript.above(own)));
     keys.keySet().retainAll(OwnLimit.paths(text, own).stream().map(Manuscript::last).toList());
@@ -85,7 +85,7 @@ public record Parts(String title, List<Line> lines, String what) {
         true);
   }
 
-  /** What a part says, as short as it can be told: with names in place of ids. */
+  /** Summarises a section, with display names in place of ids. */
   private static String said(Manuscript text, Object one) {
     if (!(one instanceof Map<?, ?> map)) {
       return "";

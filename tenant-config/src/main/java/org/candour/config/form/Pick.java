@@ -1,9 +1,9 @@
 package org.candour.config.form;
 
 /**
- * Something to choose.
+ * An option in a policy form.
  *
- * @param value what the document writes
- * @param group what it is one of, such as "Posts"; empty where all are of one kind
+ * @param value the value written to the document
+ * @param group the option group, such as "Posts"; empty if the options are ungrouped
  */
 public record Pick(String value, String label, String group) {}

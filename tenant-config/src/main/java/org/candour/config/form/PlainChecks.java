@@ -9,11 +9,11 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.rule.Sentence;
 
 /**
- * What the checks say, for somebody who has never seen the text of a policy: everything goes by its
- * name, and what mends it is said as the forms offer it.
+ * Rewords validation errors for users who edit a policy through forms and never see its YAML. Ids
+ * become display names, and fixes are described as form actions.
  */
 public final class PlainChecks {
-  /** What is said otherwise than to whoever edits the text. */
+  /** The fixes that are worded differently for form users. */
   private static final Map<Kind, String> MENDS =
       Map.ofEntries(
           Map.entry(Kind.DANGLING, "Choose another, or add it."),
@@ -44,31 +44,31 @@ public final class PlainChecks {
   }
 
   /**
-   * By the names in these texts, the newest first. One that cannot be read has none.
+   * Creates a formatter from the names in these texts, newest first. An unparseable text is
+   * skipped.
    *
-   * @param texts in YAML
+   * @param texts the policies, in YAML
    */
   public static PlainChecks of(String... texts) {
     return new PlainChecks(
         CalledByName.of(Stream.of(texts).flatMap(text -> Manuscript.of(text).stream()).toList()));
   }
 
-  /** By the names in a text. */
   public static PlainChecks of(Manuscript text) {
     return new PlainChecks(CalledByName.of(List.of(text)));
   }
 
   /**
-   * For a draft.
+   * Creates a formatter for a draft.
    *
-   * @param before the version that it changes, which has the names of what is gone
+   * @param before the version that it changes, which supplies the names of removed items
    */
   public static PlainChecks of(ReadDraft draft, ReadDraft before) {
     return new PlainChecks(
         CalledByName.of(Stream.of(draft, before).flatMap(read -> read.text().stream()).toList()));
   }
 
-  /** What is wrong. */
+  /** Returns the error message. */
   public String says(Defect defect) {
     return switch (defect.kind()) {
       case DANGLING -> "This names “" + named(defect, 1) + "”, which your policy does not have.";
@@ -80,7 +80,7 @@ public final class PlainChecks {
     };
   }
 
-  /** What would mend it. */
+  /** Returns the suggested fix. */
   public String mend(Defect defect) {
     return switch (defect.kind()) {
       case MISSING, NO_PARTS -> "Answer it there.";
@@ -89,17 +89,17 @@ public final class PlainChecks {
     };
   }
 
-  /** Both in one line. */
+  /** Returns the message and the fix on one line. */
   public String line(Defect defect) {
     return says(defect) + " " + mend(defect);
   }
 
-  /** What came of an example, or any other sentence with ids in it. */
+  /** Replaces ids with display names in any message, such as an example's result. */
   public String words(String sentences) {
     return names.in(sentences);
   }
 
-  /** What is written at one place: an id, a list of them, or a text. */
+  /** Formats a document value: an id, a list of ids or a text. */
   public String value(String written) {
     String quoted = names.in("“" + written + "”");
     return written.contains("“") || written.contains("[")
@@ -107,7 +107,7 @@ public final class PlainChecks {
         : quoted.substring(1, quoted.length() - 1);
   }
 
-  /** Where something stands, as the forms call it: "Panel: One from each of". */
+  /** Describes a location as the forms label it, such as "Panel: One from each of". */
   public static String place(Manuscript text, String at) {
     String trail = text.trail(at);
     return text.layout().value(at).flatMap(Lexicon::title).isPresent()
@@ -123,7 +123,7 @@ public final class PlainChecks {
     return asked(Manuscript.below(defect.place().path(), defect.arguments().get(0)));
   }
 
-  /** What the form asks for a key. */
+  /** Returns the form label of the key at a path. */
   private static String asked(String at) {
     return Grammar.published()
         .at(at)

@@ -15,12 +15,12 @@ import org.candour.config.tree.Yaml;
 import org.candour.framework.Framework;
 
 /**
- * A draft as its text reads. One with defects can still be said in sentences, as long as the text
- * can be read at all.
+ * The result of parsing a draft. A draft with errors can still be rendered as sentences, provided
+ * that its YAML parses.
  *
  * @param written its text
- * @param framework what it comes to; none while it has defects
- * @param examples those that stand in the text itself
+ * @param framework the resulting framework; empty while there are errors
+ * @param examples the examples embedded in the text
  */
 public record ReadDraft(
     WrittenText written,
@@ -34,7 +34,6 @@ public record ReadDraft(
     warnings = List.copyOf(warnings);
   }
 
-  /** Reads the text of a draft. */
   public static ReadDraft of(String yaml, Posted posted) {
     byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
     ReadFramework read = new FrameworkReader().read(bytes, posted);
@@ -47,12 +46,12 @@ public record ReadDraft(
         read.warnings());
   }
 
-  /** Its text with its parts; none where it can be mended as text only. */
+  /** Returns the editable policy; empty if the YAML is invalid and can only be fixed as text. */
   public Optional<Manuscript> text() {
     return written.parts();
   }
 
-  /** The same text in sentences, where nothing else is asked of it. */
+  /** Renders a text as sentences, for callers that need nothing else. */
   public static Optional<PlainPolicy> policy(String yaml, Posted posted) {
     byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
     return said(new FrameworkReader().read(bytes, posted), bytes);
@@ -67,7 +66,7 @@ public record ReadDraft(
                 bare -> said(bare.framework()).map(policy -> Unsaid.of(policy, bare.defects())));
   }
 
-  /** What was bent far enough has no sentences: it is shown by its defects alone. */
+  /** A badly malformed framework cannot be rendered, so only its errors are shown. */
   private static Optional<PlainPolicy> said(Framework framework) {
     try {
       return Optional.of(PlainPolicy.of(framework));

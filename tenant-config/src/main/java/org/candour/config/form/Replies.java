@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.candour.config.part.OtherForm;
 import org.candour.form.Typed;
 
-/** From what a document holds to what a field shows, and back. */
+/** Converts between document values and form field values. */
 final class Replies {
-  /** What a field shows that is said in a way that it cannot offer. */
+  /** The placeholder for a value that the field cannot represent and leaves unchanged. */
   static final String AS_IT_IS = "as it is";
 
   private static final String UNIT = ".unit";
@@ -20,7 +20,7 @@ final class Replies {
 
   private Replies() {}
 
-  /** What a field shows for a value. */
+  /** Returns the form values for a document value. */
   static List<String> shown(Blank blank, Object value) {
     return switch (blank.kind()) {
       case AMOUNT -> amount((String) value);
@@ -31,7 +31,7 @@ final class Replies {
     };
   }
 
-  /** The same by the names of the fields. */
+  /** Returns the form values by input name. */
   static Map<String, List<String>> fields(Blank blank, Object value) {
     List<String> shown = shown(blank, value);
     return switch (blank.kind()) {
@@ -48,7 +48,7 @@ final class Replies {
         : Stream.of(value instanceof String text ? text : AS_IT_IS);
   }
 
-  /** What is no plain number of something stands as it was written. */
+  /** Splits an amount into number and unit. Any other text is returned as written, with no unit. */
   private static List<String> amount(String text) {
     int blank = text.indexOf(' ');
     String unit = blank < 0 ? "" : text.substring(blank + 1);
@@ -59,8 +59,8 @@ final class Replies {
   }
 
   /**
-   * An amount as the language writes it: "1 working day". Without a unit it is taken as it was
-   * typed, and so it is where somebody typed the unit too.
+   * Formats an amount in the framework language, such as "1 working day". The input is used as
+   * typed if no unit is selected or the user typed the unit too.
    */
   private static String written(String typed, String unit) {
     String number = OtherForm.amount(typed);
@@ -83,7 +83,10 @@ final class Replies {
         : Stream.of((String) value);
   }
 
-  /** What a field says; none where it was left empty. What was not touched stays as it is. */
+  /**
+   * Returns the document value for a submitted field; empty if it was left blank. An unchanged
+   * field keeps its previous value exactly.
+   */
   static Optional<Object> read(Blank blank, Sent sent, Optional<Object> before) {
     List<String> said = said(blank, sent);
     if (before.isPresent() && shown(blank, before.get()).equals(said)) {
@@ -122,7 +125,10 @@ final class Replies {
     };
   }
 
-  /** Answers keep their ids as long as their words stay, or there are as many as before. */
+  /**
+   * Maps option labels to ids. An option keeps its id if its label is unchanged or the number of
+   * options is the same.
+   */
   private static Map<String, Object> labels(List<String> said, Optional<Object> before) {
     Map<?, ?> old = before.map(its -> (Map<?, ?>) its).orElse(Map.of());
     List<?> ids = List.copyOf(old.keySet());
@@ -140,7 +146,10 @@ final class Replies {
     return all;
   }
 
-  /** Steps, each with what it must have come to; whatever came of it where nothing is chosen. */
+  /**
+   * Groups the selections into steps with their required outcomes. A step with none selected
+   * accepts any outcome.
+   */
   private static List<Object> outcomes(List<String> said) {
     Map<String, List<String>> steps = new LinkedHashMap<>();
     for (String one : said) {

@@ -6,11 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.config.edit.Edit;
 
-/** A new type of review, made like another. */
+/** Creates a review type by copying an existing one. */
 public final class ReviewCopy {
   private ReviewCopy() {}
 
-  /** A type of review under a name of its own; its rules are named and not stated again. */
+  /**
+   * Returns the edit that adds a copy under a new name. The copy refers to the original's rules
+   * instead of defining them again.
+   */
   public static Edit.Add of(Manuscript text, String review, String name) {
     Map<String, Object> copy = new LinkedHashMap<>(named(text.keys("reviews." + review)));
     copy.put("name", name);

@@ -10,13 +10,14 @@ import org.candour.config.edit.Edit;
 import org.candour.config.edit.Edits;
 
 /**
- * What the partnership's document says behind a part, and where. A rule may stand behind several
- * parts and is stated at one of them; its words are changed there.
+ * The form fields for the rule behind a section: what the partnership's document says, and where.
+ * Several sections may share a rule; it is defined in one of them, and its wording is edited there.
  *
- * @param id of the rule; empty where the part has none yet
- * @param needed whether the part cannot be without one
- * @param others how many other parts carry it
- * @param twin what another rule says that has the same number by mistake; empty for none
+ * @param id the rule id; empty if the section has no rule yet
+ * @param needed whether the section requires a rule
+ * @param others the number of other sections that share it
+ * @param twin the text of a different rule that mistakenly has the same number; empty if there is
+ *     none
  */
 public record RuleForm(
     String id,
@@ -37,7 +38,7 @@ public record RuleForm(
   public static final String ASIDE = "rule-aside";
   public static final String SAME = "rule-same";
 
-  /** Whether it gets a number of its own, since another rule has the same. */
+  /** The field that asks for a new number, because another rule has the same one. */
   public static final String NUMBER = "rule-number";
 
   private static final String RULE = "rule";
@@ -46,7 +47,7 @@ public record RuleForm(
     setAside = List.copyOf(setAside);
   }
 
-  /** The rule of a part as it stands. */
+  /** Loads the current rule of a section. */
   static RuleForm of(Manuscript text, String at, boolean needed) {
     String id = text.keys(at).get(RULE) instanceof String its ? its : "";
     Map<String, Object> own = text.keys(at);
@@ -75,7 +76,10 @@ public record RuleForm(
         twins.stream().findFirst().map(one -> said(one, "says")).orElse(""));
   }
 
-  /** Stated twice, a rule has to say the same: what says something else is another. */
+  /**
+   * Returns only the keys that define the rule. Two definitions with one id must match, or they are
+   * different rules.
+   */
   private static Map<String, Object> ofRule(Map<String, Object> keys) {
     Map<String, Object> mine = new HashMap<>(keys);
     mine.keySet().retainAll(TakenOut.STATES);
@@ -92,7 +96,7 @@ public record RuleForm(
         : List.of(value.toString());
   }
 
-  /** What its fields show. */
+  /** Returns the current field values. */
   Map<String, List<String>> shown() {
     return Map.of(
         SAYS,
@@ -109,7 +113,7 @@ public record RuleForm(
         setAside);
   }
 
-  /** What was sent in its place. */
+  /** Returns this form with the submitted values. */
   RuleForm sent(Sent sent) {
     return new RuleForm(
         id,
@@ -124,7 +128,7 @@ public record RuleForm(
         twin);
   }
 
-  /** What cannot be left out. */
+  /** Validates the required fields. */
   List<Wrong> wrong(Sent sent) {
     if (!sent.text(SAME).isEmpty() || (!needed && says.isEmpty() && id.isEmpty())) {
       return List.of();
@@ -142,12 +146,11 @@ public record RuleForm(
     return List.copyOf(wrong);
   }
 
-  /** Whether anything is said of a rule. */
   boolean isSaid() {
     return !says.isEmpty();
   }
 
-  /** The keys of the rule as the document has them, those that were there before first. */
+  /** Writes the rule's keys over the existing entries, keeping their order. */
   Map<String, Object> keys(Map<String, Object> before) {
     Map<String, Object> keys = new LinkedHashMap<>(before);
     put(keys, "says", says);
@@ -171,7 +174,7 @@ public record RuleForm(
     }
   }
 
-  /** What changes where the rule is stated, when that is another part than this one. */
+  /** Returns the edits to the rule's definition, if that is in another section. */
   List<Edit> elsewhere(Manuscript text, String at) {
     return text.stated(id)
         .filter(where -> !where.equals(at) && isSaid())

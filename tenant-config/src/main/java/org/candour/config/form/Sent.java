@@ -2,13 +2,13 @@ package org.candour.config.form;
 
 import java.util.List;
 
-/** What a form sent, by the names of its fields. */
+/** The submitted values of a policy form, by field name. */
 @FunctionalInterface
 public interface Sent {
-  /** Every text sent under a name. */
+  /** Returns every value submitted for a field. */
   List<String> all(String name);
 
-  /** The first of them without the blanks around it; empty text when there is none. */
+  /** Returns the first value, trimmed, or an empty string if there is none. */
   default String text(String name) {
     return all(name).stream().findFirst().map(org.candour.form.Typed::stripped).orElse("");
   }

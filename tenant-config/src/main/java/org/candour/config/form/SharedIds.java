@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Parts of different kinds that may not have one id, since whatever names one could mean the other:
- * an organisation and a body, a fact and a question.
+ * Defines which kinds of item share an id namespace because a reference could mean either, such as
+ * organisations and bodies, or facts and questions.
  */
 final class SharedIds {
   private static final String OWNERS = "agencies|posts|bodies|tags|outside";
   private static final String DUTIES = "duties|bodies\\.[^.]+\\.duties";
   private static final String STEPS = "reviews\\.[^.]+\\.steps";
 
-  /** Where two that may not share one are listed. */
+  /** Path patterns for the pairs of collections whose ids must differ. */
   private static final List<Apart> ALL =
       List.of(
           new Apart(OWNERS, OWNERS),
@@ -36,13 +36,13 @@ final class SharedIds {
     }
   }
 
-  /** Whether the ids of what two paths list must differ. */
+  /** Returns whether the collections at two paths must have distinct ids. */
   static boolean apart(String here, String there) {
     return !here.equals(there)
         && ALL.stream().anyMatch(one -> one.are(here, there) || one.are(there, here));
   }
 
-  /** The ids that something new there cannot have. */
+  /** Returns the ids that a new item in this collection cannot use. */
   static Set<String> taken(Manuscript text, String at) {
     Set<String> taken = new LinkedHashSet<>(text.keys(at).keySet());
     text.layout().paths().stream()

@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.Map;
 import org.candour.config.edit.Edit;
 
-/** What is asked about one part of a policy, whatever it is. */
+/** A form for editing one part of a policy. */
 public sealed interface Sheet permits PartForm, CasesForm, WordForm {
-  /** What the fields show before anybody changes them. */
+  /** Returns the initial field values. */
   Map<String, List<String>> shown();
 
-  /** What was sent, with what people write otherwise, such as "six", as the policy has it. */
+  /** Converts informal input, such as "six", to the policy's notation. */
   default Sent understood(Sent sent) {
     return sent;
   }
 
-  /** What is wrong with what was sent. */
+  /** Validates a submission and returns the field errors. */
   List<Wrong> wrong(Sent sent);
 
-  /** The edits that make the part what was sent; none where nothing differs. */
+  /** Returns the edits that apply a submission; empty if nothing changed. */
   List<Edit> edits(Sent sent);
 
-  /** What is asked at a spot. */
+  /** Returns the form for an edit target. */
   static Sheet of(Manuscript text, Spot spot, boolean adding) {
     return switch (spot.look()) {
       case CASES -> CasesForm.of(text, spot.at());

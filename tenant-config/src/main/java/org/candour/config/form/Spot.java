@@ -8,14 +8,14 @@ import org.candour.config.plain.Clause;
 import org.candour.config.plain.Statement;
 
 /**
- * Where a sentence is changed.
+ * Where and how a sentence of the policy is edited.
  *
- * @param at the part of the document
- * @param part its name in the schema; empty where none is asked for
- * @param focus the one key that the sentence speaks of; empty where it speaks of the part
+ * @param at the document path
+ * @param part the schema definition name; empty if none applies
+ * @param focus the single key that the sentence is about; empty if it is about the whole section
  */
 public record Spot(Look look, String at, String part, String focus) {
-  /** The keys that say that a time limit stands in the step itself. */
+  /** The keys that indicate an inline time limit in a step. */
   private static final List<String> LIMITS =
       List.of(
           "within",
@@ -29,26 +29,26 @@ public record Spot(Look look, String at, String part, String focus) {
           "earliest of",
           "set by case");
 
-  /** Parts that are more than what a sentence of their own says: a post, a rung of a ladder. */
+  /** Matches sections that hold more than their own sentence says: posts and escalation levels. */
   private static final String MORE = "posts\\..*|.*\\.rungs\\[\\d+]";
 
-  /** What is asked there. */
+  /** The kind of editor. */
   public enum Look {
-    /** One part. */
+    /** The form for one section. */
     FORM,
-    /** Which of several, or one more. */
+    /** A list to choose from or add to. */
     LIST,
-    /** In which cases. */
+    /** The condition form. */
     CASES,
-    /** A text with a name, such as a shared word. */
+    /** A single named text, such as a shared name. */
     WORD,
-    /** No form asks for it: it is changed as text. */
+    /** No form; it can only be edited as YAML. */
     TEXT_ONLY
   }
 
   /**
-   * The spot of what is read from a path and rests on a rule. Where several parts are meant it is
-   * their list.
+   * Resolves the target for a sentence from its source path and rule. If several sections match,
+   * the target is their list.
    */
   public static Spot of(Manuscript text, String at, String rule) {
     if (OwnLimit.isAt(at)) {
@@ -71,7 +71,7 @@ public record Spot(Look look, String at, String part, String focus) {
     return key(at, takes);
   }
 
-  /** A key of a part is asked with the part. */
+  /** A single key is edited on the form of its section. */
   private static Spot key(String at, Takes takes) {
     String above = Manuscript.above(at);
     Optional<String> part = above.isEmpty() ? Optional.of("framework") : partAt(above);
@@ -94,7 +94,10 @@ public record Spot(Look look, String at, String part, String focus) {
         .flatMap(Takes::part);
   }
 
-  /** Those that carry it there; what a step must contain is asked with its questions. */
+  /**
+   * Finds the sections that carry the rule. For {@code asks}, also looks under {@code must
+   * contain}.
+   */
   private static List<String> carrying(Manuscript text, String at, String rule) {
     List<String> there = text.carrying(rule, at);
     if (!there.isEmpty()) {
@@ -109,7 +112,7 @@ public record Spot(Look look, String at, String part, String focus) {
         : List.of();
   }
 
-  /** The one part of several that carries this rule, if there is one. */
+  /** Targets the only member of a collection that carries the rule, otherwise the list. */
   private static Spot one(Manuscript text, String at, String part, String rule) {
     List<String> carrying = rule.isEmpty() ? List.of() : carrying(text, at, rule);
     if (carrying.size() == 1) {
@@ -126,7 +129,10 @@ public record Spot(Look look, String at, String part, String focus) {
     return own ? new Spot(Look.FORM, above, Blanks.LIMIT, "") : new Spot(Look.LIST, at, part, "");
   }
 
-  /** Whether no limit of a list can be meant, since there is none or each has another rule. */
+  /**
+   * Returns whether only the inline limit can be meant, because there is no list of limits or each
+   * listed limit has its own rule.
+   */
   private static boolean isAlone(Manuscript text, String limits, String rule) {
     return text.layout()
         .value(limits)
@@ -141,15 +147,16 @@ public record Spot(Look look, String at, String part, String focus) {
   }
 
   /**
-   * The part that a sentence says, to be taken out with it. None where it says one thing about a
-   * part, or several parts at once: the form or the list has them.
+   * Returns the path of the section to delete when the sentence is removed. Empty if the sentence
+   * covers only one aspect of a section, or several sections; those are edited in the form or the
+   * list.
    */
   public static Optional<String> said(Manuscript text, Clause clause, Statement one) {
     String rule = clause.rule().id().value();
     Spot spot = of(text, one.at(), rule);
     Optional<String> whole =
         spot.part.equals(Blanks.LIMIT)
-            ? OwnLimit.in(text, spot.at) // the step goes on without it
+            ? OwnLimit.in(text, spot.at) // Only the limit is removed; the step remains.
                 .filter(its -> rule.equals(text.keys(spot.at).get("rule")))
             : Optional.of(spot.at)
                 .filter(its -> spot.look == Look.FORM && spot.focus.isEmpty())
@@ -158,12 +165,12 @@ public record Spot(Look look, String at, String part, String focus) {
         at ->
             clause.statements().stream()
                 .filter(its -> its.at().equals(one.at()) && names(text, at, its))
-                .findFirst() // what follows says more of it
+                .findFirst() // Later sentences only add detail to the first.
                 .filter(one::equals)
                 .isPresent());
   }
 
-  /** Whether a sentence speaks of a part by its name, if that has one. */
+  /** Returns whether the sentence mentions the section by name; true if it has no name. */
   private static boolean names(Manuscript text, String at, Statement one) {
     return text.layout()
         .value(at)
@@ -172,7 +179,7 @@ public record Spot(Look look, String at, String part, String focus) {
         .orElse(true);
   }
 
-  /** Whether a form stands there, so that nobody has to see text. */
+  /** Returns whether there is a form, so that the user need not edit YAML. */
   public boolean asked() {
     return look != Look.TEXT_ONLY;
   }

@@ -11,12 +11,12 @@ import org.candour.config.edit.Edit;
 import org.candour.config.edit.Edits;
 
 /**
- * What comes of taking a part out. Rules that it states for others are stated below "rules" in the
- * same change, so that they still stand.
+ * The effect of removing a section. Rules that it defines and that other sections use move to
+ * {@code rules} in the same change.
  *
- * @param kept what the rules say that stay, since other parts carry them
- * @param named where it is still named, as defects of the text without it
- * @param notes the notes on its lines, which go with it
+ * @param kept the text of the rules preserved in this way
+ * @param named the new validation errors, which show where the section is still referenced
+ * @param notes the comments on its lines, which are removed with it
  */
 public record TakenOut(
     String text, List<Edit> edits, List<String> kept, List<Defect> named, List<String> notes) {
@@ -30,7 +30,7 @@ public record TakenOut(
     notes = List.copyOf(notes);
   }
 
-  /** The text without what stands at a path. */
+  /** Computes the removal of the section at a path. */
   public static TakenOut of(Manuscript text, String at) {
     List<String> gone = OwnLimit.paths(text, at);
     List<Map<String, Object>> orphans = new ArrayList<>();

@@ -8,10 +8,10 @@ import java.util.Set;
 import org.candour.config.form.Blank.Kind;
 
 /**
- * What one key of the language takes.
+ * The kind of value that a key accepts, according to the schema.
  *
- * @param part the part that it holds, where it holds one or several
- * @param plain what may stand there instead of a part, such as "not set"; "*" for any text
+ * @param part the schema definition of its section or sections, if it holds any
+ * @param plain the keywords allowed instead of a section, such as "not set"; "*" for any text
  */
 record Takes(Kind kind, Optional<String> part, List<String> plain, List<String> words) {
   private static final Set<String> AMOUNTS = Set.of("amount", "amount of days");
@@ -25,7 +25,7 @@ record Takes(Kind kind, Optional<String> part, List<String> plain, List<String> 
         Grammar.texts(schema, "x-names").stream().anyMatch(name -> !name.equals("numbers")));
   }
 
-  /** Whether any text may stand there instead of a part. */
+  /** Returns whether any text is allowed instead of a section. */
   boolean orText() {
     return plain.contains(ANY);
   }

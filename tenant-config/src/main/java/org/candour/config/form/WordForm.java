@@ -8,25 +8,26 @@ import java.util.Set;
 import org.candour.config.edit.Edit;
 
 /**
- * One text with a name of its own: a document, a shared name, the partnership's word for something.
+ * The form for a single named text, such as a document, a shared name or the partnership's term for
+ * something.
  *
- * @param at where it stands, or what it is added to
+ * @param at its path, or that of the collection it is being added to
  */
 public record WordForm(Manuscript text, String at, boolean adding) implements Sheet {
-  /** What it says. */
+  /** The field for the text. */
   public static final String WORD = "word";
 
-  /** What it is called in the text, where people choose that. */
+  /** The field for the key, where the user chooses it. */
   public static final String KEY = "key";
 
   private static final Set<String> CALLED = Set.of("documents", "words");
 
-  /** Whether whoever adds it says what it stands for. */
+  /** Returns whether the user supplies the key of a new entry. */
   public boolean called() {
     return adding && CALLED.contains(at);
   }
 
-  /** What it is for, in the words of the document. */
+  /** Returns the field label, derived from the document key. */
   public String label() {
     return adding ? "Name" : Lexicon.start(Manuscript.last(at));
   }

@@ -2,7 +2,7 @@ package org.candour.config.form;
 
 import java.util.Optional;
 
-/** The text of a draft. It is taken apart once somebody asks for its parts: a check does not. */
+/** A draft's text, parsed for editing on first use. Validation alone does not need that. */
 public final class WrittenText {
   private final String yaml;
   private boolean apart;

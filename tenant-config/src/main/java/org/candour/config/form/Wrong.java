@@ -1,4 +1,4 @@
 package org.candour.config.form;
 
-/** What is wrong with one field of a form. */
+/** A validation error on one field of a policy form. */
 public record Wrong(String name, String says) {}

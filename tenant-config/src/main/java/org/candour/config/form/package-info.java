@@ -1,6 +1,6 @@
 /**
- * Forms for the parts of a framework. The published schema says what a part may hold, the document
- * what there is to choose from. Imports the rest of the module; nothing of it imports forms.
+ * Forms for editing the sections of a framework. The published schema defines the fields, and the
+ * document supplies the options. May depend on the rest of the module, which must not depend on it.
  */
 @NullMarked
 package org.candour.config.form;

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.candour.config.edit.Layout;
 
-/** What differs between the examples of two versions, in sentences with their titles. */
+/** Describes the differences between the examples of two versions, by title. */
 public final class ExampleChanges {
   private ExampleChanges() {}
 
-  /** From one text to the other; nothing where one of them cannot be read. */
+  /** Lists the examples added, changed and removed. An unparseable text counts as having none. */
   public static List<String> between(String was, String is) {
     Map<String, Object> before = examples(was);
     Map<String, Object> now = examples(is);

@@ -9,11 +9,11 @@ import org.candour.framework.Framework;
 import org.candour.proof.Octets;
 
 /**
- * What is wrong with the examples of a draft. It keeps the draft from being sent: the page of
- * checks and the refusal say the same, since both ask here.
+ * The problems in a draft's examples, which block its submission. Both the checks page and the
+ * refusal use this, so they always agree.
  *
- * @param defects of how they are written
- * @param failing those that come out otherwise than they expect
+ * @param defects the validation errors in the examples
+ * @param failing the examples that fail
  */
 public record ExampleFaults(List<Defect> defects, List<Result> failing) {
   public ExampleFaults {
@@ -21,16 +21,16 @@ public record ExampleFaults(List<Defect> defects, List<Result> failing) {
     failing = List.copyOf(failing);
   }
 
-  /** Where nothing can be played, since the policy itself has defects. */
+  /** Returns no problems, as when the policy itself has errors and no example can be run. */
   public static ExampleFaults none() {
     return new ExampleFaults(List.of(), List.of());
   }
 
   /**
-   * Plays all of them, unless they are known to come out as they expect.
+   * Runs all the examples, unless they are cached as passing.
    *
-   * @param held the policy as it is read and held meanwhile
-   * @param own the examples that stand in its text
+   * @param held the parsed framework, with its provisional effective date
+   * @param own the examples embedded in its text
    */
   public static ExampleFaults of(Framework held, Examples own, PolicyText policy) {
     Octets key = SoundExamples.key(held, policy);

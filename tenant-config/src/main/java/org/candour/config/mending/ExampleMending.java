@@ -18,7 +18,10 @@ import org.candour.config.form.Lexicon;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 
-/** Mends whole groups of examples by one answer. What is written is examples, never the policy. */
+/**
+ * Fixes a whole group of failing examples from one choice by the user. It edits only the examples,
+ * never the policy.
+ */
 public record ExampleMending(Framework framework, String yaml) {
   private static final String EXAMPLES = "examples";
   private static final String PRESENT = ".present";
@@ -26,14 +29,14 @@ public record ExampleMending(Framework framework, String yaml) {
   private static final int ROUNDS = 4;
 
   /**
-   * "This is what we want now": what comes out is written into the examples of a group, and their
-   * titles stay true.
+   * Accepts the actual outcomes: writes them into the group's examples as expectations and updates
+   * their titles.
    */
   public String wanted(Failing group) {
     String text = yaml;
     Set<String> ids = group.results().stream().map(Result::id).collect(Collectors.toSet());
     List<Result> failing = group.results();
-    // what a refusal hid comes out only once that is expected
+    // A refusal hides other differences until it is expected, so repeat.
     for (int round = 0; round < ROUNDS && !failing.isEmpty(); round++) {
       Layout layout = Layout.of(text).orElseThrow();
       List<Edit> edits = new ArrayList<>();
@@ -69,7 +72,7 @@ public record ExampleMending(Framework framework, String yaml) {
 
   private static void put(Map<String, Object> then, List<String> where, Object value) {
     if (where.equals(List.of("refused"))) {
-      then.clear(); // what is refused comes to nothing else
+      then.clear(); // A refused action has no other outcomes.
       if (value instanceof List<?> rules && !rules.isEmpty()) {
         then.put("refused", rules);
       }
@@ -83,7 +86,7 @@ public record ExampleMending(Framework framework, String yaml) {
     }
   }
 
-  /** Whether some meetings of a group lack somebody who could come. */
+  /** Returns whether any example in the group fails on a quorum rule. */
   public boolean lacksSomebody(Failing group) {
     return group.barred().values().stream().anyMatch(this::asksForPeople);
   }
@@ -95,8 +98,8 @@ public record ExampleMending(Framework framework, String yaml) {
   }
 
   /**
-   * "Let whoever is missing come": they are added to the meetings that lack them. The same text
-   * where nobody's coming would help.
+   * Adds the missing attendees to inquorate meetings. Returns the text unchanged if no addition
+   * would help.
    */
   public String comeToo(Failing group) {
     Layout layout = Layout.of(yaml).orElseThrow();
@@ -128,7 +131,7 @@ public record ExampleMending(Framework framework, String yaml) {
             : new Edit.Put(at, List.of(present, who));
   }
 
-  /** One who is enough, else all who could come without those who are not needed. */
+  /** Finds the attendees to add: one person if that is enough, otherwise a minimal set. */
   private List<String> missing(
       Layout layout, String deed, Set<String> rules, Object present, Set<String> helped) {
     List<String> needed =
@@ -164,8 +167,8 @@ public record ExampleMending(Framework framework, String yaml) {
   }
 
   /**
-   * Everybody with a seat in the body that meets, or in one that has such a rule, by the names that
-   * examples give them.
+   * Returns the example names of the seat holders of the body that meets, or of any body with one
+   * of these quorum rules.
    */
   private Stream<String> people(Optional<Object> meets, Set<String> rules) {
     return framework.bodies().values().stream()
@@ -195,7 +198,10 @@ public record ExampleMending(Framework framework, String yaml) {
         .anyMatch(its -> its.id().value().equals(rule));
   }
 
-  /** Whether it still lacks somebody when these come too. Only that example is played. */
+  /**
+   * Returns whether the meeting is still inquorate with these people added. Runs only the affected
+   * example.
+   */
   private boolean lacks(Layout layout, String deed, Set<String> rules, List<String> who) {
     Map<String, Object> some = new LinkedHashMap<>();
     String id = ExamplesOut.id(deed);

@@ -12,14 +12,17 @@ import org.candour.config.example.Result;
 import org.candour.time.Civil;
 
 /**
- * Keeps the titles of examples true. Where an example is to expect something else, its title says
- * what it was until then, and what comes out now.
+ * Keeps example titles accurate. When an expectation changes, the title records the old title and
+ * the new outcome.
  */
 public final class ExampleTitles {
   private static final Pattern CHANGED = Pattern.compile("Until changed: “(.*)”[.] Now: .*");
   private static final Pattern DAY = Pattern.compile("(\\d{4}-\\d{2}-\\d{2}).*");
 
-  /** A day that moved leaves a title true that speaks of no number and no time. */
+  /**
+   * Matches titles that mention a number or a time. Other titles stay accurate when a deadline
+   * moves.
+   */
   private static final Pattern SPEAKS_OF_TIME =
       Pattern.compile(
           "(?i).*(\\d|\\b(one|two|three|four|five|six|seven|eight|nine|ten|twelve|fifteen|twenty"
@@ -28,7 +31,7 @@ public final class ExampleTitles {
 
   private ExampleTitles() {}
 
-  /** The title once what comes out now is what is expected. */
+  /** Returns the title to use once the actual outcome is accepted. */
   public static String now(Result result) {
     if (stays(result)) {
       return result.name();
@@ -40,7 +43,10 @@ public final class ExampleTitles {
         + outcome(result.now());
   }
 
-  /** What was refused still is, or a day moved of which the title does not speak. */
+  /**
+   * Returns whether the title still fits: the action was and is refused, or only a deadline moved
+   * and the title does not mention time.
+   */
   private static boolean stays(Result result) {
     Map<List<String>, Object> now = result.now();
     boolean refusedBefore =
@@ -70,7 +76,7 @@ public final class ExampleTitles {
         .orElse("another outcome");
   }
 
-  /** Writes it; nothing where the title stays. */
+  /** Returns the edit that updates the title; empty if it is unchanged. */
   static Optional<Edit> edit(Layout layout, Result result) {
     String at = result.place().path();
     String title = now(result);

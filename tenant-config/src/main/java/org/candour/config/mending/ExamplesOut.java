@@ -15,20 +15,19 @@ import org.candour.config.edit.Edits;
 import org.candour.config.edit.Layout;
 
 /**
- * Takes examples out. Those that begin where such a one ends go with it: nothing is left to begin
- * with.
+ * Removes examples, together with any that continue from them and would have no starting point.
  *
- * @param gone the ids of examples that go as a whole
- * @param rows the rows that go of others, by their paths
+ * @param gone the ids of the examples removed entirely
+ * @param rows the paths of the rows removed from other examples
  */
 public record ExamplesOut(String yaml, Set<String> gone, List<String> rows) {
   private static final String EXAMPLES = "examples";
   private static final Pattern PART = Pattern.compile("examples[.]([^.\\[]+).*");
 
   /**
-   * What goes.
+   * Computes the removal.
    *
-   * @param paths anywhere in the examples or rows that are meant
+   * @param paths any paths inside the examples or rows to remove
    */
   public static Optional<ExamplesOut> of(String yaml, Collection<String> paths) {
     return Layout.of(yaml).map(layout -> of(yaml, layout, paths));
@@ -60,13 +59,13 @@ public record ExamplesOut(String yaml, Set<String> gone, List<String> rows) {
         });
     rows.keySet().removeAll(gone);
     while (addsThoseAfter(all, gone)) {
-      // until nothing begins where one of them ends
+      // Repeat until no remaining example continues from a removed one.
     }
     rows.keySet().removeAll(gone);
     return new ExamplesOut(yaml, gone, rows.values().stream().flatMap(Set::stream).toList());
   }
 
-  /** The id of the example that holds a part; empty for what stands in none. */
+  /** Returns the id of the example that contains a path; empty if there is none. */
   static String id(String path) {
     Matcher part = PART.matcher(path);
     return part.matches() ? part.group(1) : "";
@@ -80,12 +79,12 @@ public record ExamplesOut(String yaml, Set<String> gone, List<String> rows) {
             .toList());
   }
 
-  /** How many go; a row counts as one. */
+  /** Returns the number of examples and rows removed. */
   public int count() {
     return gone.size() + rows.size();
   }
 
-  /** The text without them; empty where none is left. */
+  /** Returns the text after the removal; empty if no example remains. */
   public String text() {
     Layout layout = Layout.of(yaml).orElseThrow();
     if (layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> all && gone.size() == all.size()) {

@@ -11,12 +11,12 @@ import java.util.Set;
 import org.candour.config.example.Result;
 
 /**
- * Examples that come out otherwise than they expect, and for one reason.
+ * A group of examples that fail for the same reason.
  *
- * @param rule the rule that changed their outcome; empty where none did
+ * @param rule the rule that changed their outcome; empty if none is identified
  */
 public record Failing(String rule, List<Result> results) {
-  /** What refuses when no rule of the policy does. */
+  /** The kinds of refusal that do not come from a policy rule. */
   private static final Set<String> IMPOSSIBLE = Set.of("rule", "input", "integrity", "stale");
 
   public Failing {
@@ -24,9 +24,9 @@ public record Failing(String rule, List<Result> results) {
   }
 
   /**
-   * All of them by the rule that changed their outcome, the largest group first.
+   * Groups failures by the rule that caused them, largest group first.
    *
-   * @param changed the rules that a draft has otherwise than the version before
+   * @param changed the rules that differ between the draft and the previous version
    */
   public static List<Failing> groups(List<Result> failing, Collection<String> changed) {
     Map<String, List<Result>> groups = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ public record Failing(String rule, List<Result> results) {
         .toList();
   }
 
-  /** What held before and does not now turns on something that changed. */
+  /** Picks the most likely cause, preferring a changed rule, since the example passed before. */
   private static String reason(Result one, Collection<String> changed) {
     return first(one.about(), changed)
         .or(() -> changed.size() == 1 ? changed.stream().findFirst() : Optional.empty())
@@ -54,8 +54,8 @@ public record Failing(String rule, List<Result> results) {
   }
 
   /**
-   * Those for which what comes out now can be written into them. What nobody could do at all says
-   * nothing of the policy.
+   * Returns the results whose actual outcome can be accepted as the expectation. An action that is
+   * impossible in itself says nothing about the policy, so it is excluded.
    */
   public List<Result> wantable() {
     return results.stream().filter(Failing::canBeWanted).toList();
@@ -68,12 +68,12 @@ public record Failing(String rule, List<Result> results) {
             && grounds.stream().anyMatch(IMPOSSIBLE::contains));
   }
 
-  /** Where the examples stand, each once. */
+  /** Returns the distinct document paths of the examples. */
   public List<String> places() {
     return results.stream().map(one -> one.place().path()).distinct().toList();
   }
 
-  /** The rules for want of which something is refused, by where that stands. */
+  /** Returns the rules that block each action, by the action's path. */
   Map<String, Set<String>> barred() {
     Map<String, Set<String>> all = new LinkedHashMap<>();
     results.forEach(

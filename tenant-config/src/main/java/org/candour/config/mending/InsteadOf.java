@@ -13,21 +13,21 @@ import org.candour.config.form.Lexicon;
 import org.candour.config.form.Manuscript;
 
 /**
- * Puts one thing of the policy in the place of another that it no longer has, wherever examples
- * speak of it. Whoever sat in a body that is gone sits in the other.
+ * Replaces references in examples to an item that the policy no longer has. The members of a
+ * removed body are mapped to seats in its replacement.
  *
- * @param seats who sits in the other body, for each seat of the one that is gone
- * @param names what is said in titles, in place of what
+ * @param seats the person in the new body, by seat of the removed one
+ * @param names the replacements to make in titles
  */
 public record InsteadOf(
     String gone, String other, Map<String, String> seats, Map<String, String> names) {
   private static final String SEATS = ".seats";
 
   /**
-   * By two versions of the policy.
+   * Builds the replacement from two versions of the policy.
    *
-   * @param before the version that still has what is gone
-   * @param list what both are, such as "bodies"
+   * @param before the version that still has the removed item
+   * @param list the collection that both belong to, such as "bodies"
    */
   public static InsteadOf of(
       Optional<Manuscript> before, Manuscript policy, String list, String gone, String other) {
@@ -38,7 +38,7 @@ public record InsteadOf(
     Optional<String> now = policy.layout().value(is).flatMap(Lexicon::name);
     if (old.isPresent() && now.isPresent()) {
       names.put(old.get(), now.get());
-      // titles say "the panel" for short
+      // Titles often use a short form such as "the panel".
       names.put("the " + last(old.get()), "the " + last(now.get()));
     }
     return new InsteadOf(
@@ -55,7 +55,10 @@ public record InsteadOf(
     return name.substring(name.lastIndexOf(' ') + 1);
   }
 
-  /** The same seat, else one of the same organisation, else the next that is free. */
+  /**
+   * Maps each old seat to the seat with the same id, else to one of the same organisation, else to
+   * the next free one.
+   */
   private static Map<String, String> seats(
       String other, Map<String, Object> old, Map<String, Object> now) {
     Map<String, String> all = new LinkedHashMap<>();
@@ -83,7 +86,7 @@ public record InsteadOf(
     return all;
   }
 
-  /** A place in a body, and who sits there in examples. */
+  /** One place in a seat, and the person who holds it in examples. */
   private record Place(String seat, Optional<Object> agency, String person) {
     private static final int ENOUGH = 40;
 
@@ -111,7 +114,7 @@ public record InsteadOf(
         : Optional.empty();
   }
 
-  /** The same part of an example with the other in its place. */
+  /** Applies the replacement to a node of an example. */
   Object in(Object part) {
     return in("", part);
   }

@@ -21,12 +21,13 @@ import org.candour.config.form.Manuscript;
 import org.candour.config.form.Pick;
 
 /**
- * Examples that cannot be played since they speak of one thing that the policy does not have, or
- * are written amiss in one place.
+ * A group of examples that cannot run, because they refer to the same missing item or have a
+ * validation error in the same place.
  *
- * @param kind what is gone: "body", "rule"; empty where they are written amiss
- * @param id of what is gone
- * @param places where they speak of it
+ * @param kind the kind of missing item, such as "body" or "rule"; empty for another validation
+ *     error
+ * @param id the id of the missing item
+ * @param places the paths that refer to it
  */
 public record LostExamples(String kind, String id, List<Defect> defects, List<String> places) {
   private static final String EXAMPLES = "examples";
@@ -34,7 +35,7 @@ public record LostExamples(String kind, String id, List<Defect> defects, List<St
   private static final String BODY = "body";
   private static final Pattern SPEAKS_FOR = Pattern.compile("(examples[.].*[.]rules)(\\[\\d+])?");
 
-  /** What can take the place of each kind, by where the policy lists it. */
+  /** The policy collection that can supply a replacement, by kind. */
   private static final Map<String, String> LISTED =
       Map.of(BODY, "bodies", "post", "posts", "agency", "agencies", "review", "reviews");
 
@@ -44,8 +45,8 @@ public record LostExamples(String kind, String id, List<Defect> defects, List<St
   }
 
   /**
-   * All of them by what is gone, the largest group first. The rules of a body go with it, and so
-   * does everybody who sits in it.
+   * Groups errors by missing item, largest group first. The rules and members of a removed body are
+   * grouped with it.
    *
    * @param before the version that the examples were written for
    */
@@ -89,7 +90,10 @@ public record LostExamples(String kind, String id, List<Defect> defects, List<St
         .toList();
   }
 
-  /** Where examples speak of bodies that are gone: who sits in them is no defect to the reader. */
+  /**
+   * Finds references to removed bodies by search, because the parser does not validate the names of
+   * their members.
+   */
   private static Map<List<String>, Set<String>> ofBodies(Layout examples, Set<Object> gone) {
     Map<List<String>, Set<String>> places = new LinkedHashMap<>();
     for (Object body : gone) {
@@ -120,13 +124,13 @@ public record LostExamples(String kind, String id, List<Defect> defects, List<St
     return defect.arguments().get(1);
   }
 
-  /** The example that holds a part; empty for what stands in none. */
+  /** Returns the path of the example that contains a path; empty if there is none. */
   static String example(String at) {
     String id = ExamplesOut.id(at);
     return id.isEmpty() ? "" : EXAMPLES + "." + id;
   }
 
-  /** The examples that are meant. */
+  /** Returns the paths of the affected examples. */
   public Set<String> examples() {
     Set<String> all = new LinkedHashSet<>();
     places.forEach(at -> all.add(example(at)));
@@ -134,24 +138,24 @@ public record LostExamples(String kind, String id, List<Defect> defects, List<St
     return all;
   }
 
-  /** What of the policy can take its place; nothing where that would say nothing. */
+  /** Returns the possible replacements in the policy; empty if this kind cannot be replaced. */
   public List<Pick> instead(Manuscript policy) {
     return Optional.ofNullable(LISTED.get(kind))
         .map(list -> policy.lexicon().picks(List.of(list), "", Map.of()))
         .orElse(List.of());
   }
 
-  /** Where a policy lists such things; empty where it does not. */
+  /** Returns the policy collection for this kind; empty if there is none. */
   public String list() {
     return LISTED.getOrDefault(kind, "");
   }
 
-  /** Whether they only name rules that are gone, as those that they speak for. */
+  /** Returns whether the only problem is removed rules in the examples' {@code rules} lists. */
   public boolean standsWithout() {
     return kind.equals(RULE) && places.stream().allMatch(at -> SPEAKS_FOR.matcher(at).matches());
   }
 
-  /** The examples with something else in its place. */
+  /** Returns the examples with the missing item replaced. */
   public String with(String yaml, InsteadOf other) {
     String text = withoutRules(yaml);
     Layout layout = Layout.of(text).orElseThrow();
@@ -163,7 +167,7 @@ public record LostExamples(String kind, String id, List<Defect> defects, List<St
     return Edits.below(EXAMPLES, text, edits);
   }
 
-  /** The examples without the rules that are gone: they speak for the others. */
+  /** Returns the examples with the removed rules dropped from their {@code rules} lists. */
   public String withoutRules(String yaml) {
     Map<String, Set<String>> gone = new LinkedHashMap<>();
     for (Defect one : defects) {

@@ -16,10 +16,10 @@ import org.candour.framework.Framework;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The examples of a draft, played by what it says now.
+ * Runs a draft's examples against its current rules.
  *
- * @param examples those that can be played
- * @param defects what is wrong with how the others are written
+ * @param examples the runnable examples
+ * @param defects the validation errors in the others
  */
 public record PlayedExamples(
     Framework framework, Examples examples, List<Defect> defects, WorkingCalendar calendar) {
@@ -29,17 +29,17 @@ public record PlayedExamples(
     defects = List.copyOf(defects);
   }
 
-  /** Those that are written in a text. */
+  /** Parses the examples in a text. */
   public static PlayedExamples of(Framework framework, String yaml) {
     return of(framework, Examples.none(), yaml);
   }
 
   /**
-   * Those that stand in the policy and those beside it. One that is written amiss does not keep the
-   * others from being played.
+   * Combines embedded and separate examples. An invalid example is skipped, so that the others can
+   * still run.
    *
-   * @param own those that stand in the policy itself
-   * @param yaml the text with the others; empty where there is none
+   * @param own the examples embedded in the policy
+   * @param yaml the separate examples; empty if there are none
    */
   public static PlayedExamples of(Framework framework, Examples own, String yaml) {
     ReadFramework read = read(framework, yaml);
@@ -61,7 +61,7 @@ public record PlayedExamples(
         : new FrameworkReader().examples(framework, yaml.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Those that speak for one of these rules and do not come out as they expect. */
+  /** Returns the failures among the examples that cover any of these rules. */
   public List<Result> failing(Collection<String> rules) {
     return examples.all().stream()
         .filter(example -> example.rules().stream().anyMatch(rules::contains))
@@ -70,7 +70,7 @@ public record PlayedExamples(
         .toList();
   }
 
-  /** Those of these ids that do not come out as they expect. */
+  /** Returns the failures among the examples with these ids. */
   List<Result> failingOf(Collection<String> ids) {
     return examples.all().stream()
         .filter(example -> ids.contains(example.id()))
@@ -79,7 +79,7 @@ public record PlayedExamples(
         .toList();
   }
 
-  /** The same of one example, with all its rows. */
+  /** Returns the failures of one example, including all its rows. */
   List<Result> failingOf(String id) {
     return failingOf(
         examples.all().stream()
@@ -88,7 +88,7 @@ public record PlayedExamples(
             .toList());
   }
 
-  /** All that do not come out as they expect. One that takes too long says so. */
+  /** Returns all failures. An example not started within the time limit counts as one. */
   public List<Result> failing() {
     return examples.run(framework, calendar, LONGEST).stream()
         .filter(result -> !result.holds())

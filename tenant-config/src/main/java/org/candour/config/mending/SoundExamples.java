@@ -10,8 +10,8 @@ import org.candour.framework.Framework;
 import org.candour.proof.Octets;
 
 /**
- * Policies whose examples all came out as they expect. To play them takes seconds, and what was
- * checked while it was written is sent and then approved, each time with the same examples.
+ * A bounded cache of policies whose examples all pass. A run takes seconds, and the same examples
+ * are checked at editing, submission and approval.
  */
 final class SoundExamples {
   private static final int KEPT = 100;
@@ -30,7 +30,10 @@ final class SoundExamples {
 
   private SoundExamples() {}
 
-  /** What they turn on: all of the text but its number and day, and since when it is held. */
+  /**
+   * Hashes what the results depend on: the effective date, the text without its release metadata,
+   * and the examples.
+   */
   static Octets key(Framework held, PolicyText policy) {
     return Octets.utf8(
             String.join(

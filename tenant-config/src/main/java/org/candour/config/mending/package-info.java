@@ -1,4 +1,4 @@
-/** What is wrong with the examples of a draft, and how whole groups of them are mended at once. */
+/** Diagnoses a draft's broken and failing examples, and fixes them in groups. */
 @NullMarked
 package org.candour.config.mending;
 

@@ -9,8 +9,8 @@ import org.candour.rule.Rule;
 import org.candour.time.Limit;
 
 /**
- * Reads who answers a request to open a case, for how long it is opened, and what is declared
- * before its papers are shown.
+ * Parses who answers a request for access to a case, how long access lasts, and what a user must
+ * declare before seeing its papers.
  */
 public final class AccessPart {
   private final PartContext known;

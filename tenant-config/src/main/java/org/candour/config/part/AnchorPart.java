@@ -13,8 +13,8 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Anchor;
 
 /**
- * Reads what a limit is counted from: the referral, a fact that holds a date, another step of this
- * review, a planned day, a body's next meeting, or the first or last of several of them.
+ * Parses the event that a time limit counts from: the referral, a date fact, another step of the
+ * review, a planned date, a body's next meeting, or the first or last of several.
  */
 final class AnchorPart {
   static final String REFERRAL = "referral";
@@ -30,12 +30,12 @@ final class AnchorPart {
     this.steps = steps;
   }
 
-  /** The event below {@code of}. */
+  /** Parses the event under {@code of}. */
   Anchor of(Section section) {
     return section.needed("of").map(node -> anchor(node, section)).orElseGet(this::referral);
   }
 
-  /** The event that is still to come, below {@code before}: a step is meant as it is planned. */
+  /** Parses the future event under {@code before}. A step here means its planned date. */
   Anchor before(Section section) {
     return section
         .needed("before")
@@ -44,7 +44,7 @@ final class AnchorPart {
         .orElseGet(this::referral);
   }
 
-  /** What a limit is counted from when its own event could not be read. */
+  /** Returns the referral anchor, which is also the fallback after a parse error. */
   Anchor referral() {
     return new Anchor.Referral(steps.referral());
   }
@@ -72,7 +72,7 @@ final class AnchorPart {
     return first ? new Anchor.FirstOf(events, name) : new Anchor.LastOf(events, name);
   }
 
-  /** The event that a text names. */
+  /** Parses the event that a text names. */
   Anchor named(Node.Text of) {
     return anchor(of);
   }
@@ -89,7 +89,7 @@ final class AnchorPart {
     return meeting.matches() ? meeting(of, meeting) : event(of);
   }
 
-  /** Whether a text says a meeting. */
+  /** Returns whether the text is a "next meeting" phrase. */
   static boolean isMeeting(String text) {
     return MEETING.matcher(text).matches();
   }

@@ -17,8 +17,8 @@ import org.candour.form.FieldKind;
 import org.candour.rule.Rule;
 
 /**
- * Reads the questions that are put at one point. A question with the id of a fact, and no name,
- * asks for that fact; its answer is that fact from then on. One of its own has an id of its own.
+ * Parses the questions asked at one point. A question with a fact's id and no name asks for that
+ * fact, and its answer becomes the fact's value. Any other question needs its own id.
  */
 final class AskPart {
   private final PartContext known;
@@ -27,7 +27,7 @@ final class AskPart {
     this.known = known;
   }
 
-  /** The questions below {@code asks}; those for options may name only these. */
+  /** Parses {@code asks}. A question's {@code for} may name only the given options. */
   List<Ask> asks(Section section, Set<String> options) {
     List<Reference> references = new ArrayList<>();
     Map<String, Ask> asks = section.each("asks", s -> ask(s, options, references));
@@ -61,7 +61,10 @@ final class AskPart {
         alternative.map(Node.Text::text));
   }
 
-  /** The fact of which each entry is to have one here: both take several. */
+  /**
+   * Parses {@code one for each}: the fact whose every row needs a row here. Both must be repeating
+   * groups.
+   */
   private Optional<Field> each(Section section, Field field) {
     Optional<Node.Text> id = section.maybe("one for each");
     id.ifPresent(text -> known.names().check(Name.FACT, text));
@@ -76,7 +79,10 @@ final class AskPart {
     return fact;
   }
 
-  /** A question of its own; without a single key of one it is taken to ask for a fact. */
+  /**
+   * Parses a standalone question. A section with none of a question's keys is treated as a
+   * reference to a fact.
+   */
   private Field question(Section section) {
     FieldPart part = new FieldPart(known);
     if (known.fact(section.id()).isPresent()) {

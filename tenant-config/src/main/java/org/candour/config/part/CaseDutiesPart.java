@@ -8,11 +8,10 @@ import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
 
 /**
- * Reads the duties of the case itself, which are owed whatever review follows. They are steps that
- * are duties; a decision and its answers belong to a review.
+ * Parses the duties of the case itself, which apply whatever review follows. Only duty steps are
+ * allowed; decisions and endorsements belong to a review.
  */
 public final class CaseDutiesPart {
-  /** The part that lists them. */
   static final String KEY = "case duties";
 
   private final PartContext known;
@@ -23,14 +22,17 @@ public final class CaseDutiesPart {
     this.duties = duties;
   }
 
-  /** The duties as a pathway; empty when there are none. */
+  /** Returns the duties as a pathway; empty if there are none. */
   public Optional<ReviewType> read(Section root) {
     StepPart step = new StepPart(known, duties);
     List<Step> all = List.copyOf(root.each(KEY, section -> duty(section, step)).values());
     return all.isEmpty() ? Optional.empty() : Optional.of(ReviewType.ofCase(all, step.mails()));
   }
 
-  /** An entry, a page and an example name a duty of the case as they name a step of a review. */
+  /**
+   * The id must differ from those of review steps, because entries, pages and examples refer to
+   * both in the same way.
+   */
   private Step duty(Section section, StepPart step) {
     known
         .stepOfReview(section.id())

@@ -22,8 +22,8 @@ import org.candour.form.Field;
 import org.candour.form.FieldKind;
 
 /**
- * Reads a test over the facts of a case: trees of all, any, none and at least, and the limbs that
- * ask one fact.
+ * Parses a condition on the facts of a case: a tree of all, any, none and at least, whose leaves
+ * test individual facts.
  */
 public final class CriterionPart {
   private static final Map<String, Criterion.NumberIs.How> NUMBERS =
@@ -38,20 +38,22 @@ public final class CriterionPart {
   private final PartContext known;
   private final Name vocabulary;
 
-  /** The steps whose outcome may be asked about; empty: none. */
+  /** The steps whose outcomes may be tested; empty if none may. */
   private final Optional<StepNames> steps;
 
-  /** Over the facts of a case. */
+  /** Creates a parser for conditions on the facts of a case. */
   public CriterionPart(PartContext known) {
     this(known, Name.FACT);
   }
 
-  /** Over another vocabulary: what is declared of a person. */
+  /** Creates a parser for conditions on another vocabulary, such as an appointee's declarations. */
   public CriterionPart(PartContext known, Name vocabulary) {
     this(known, vocabulary, Optional.empty());
   }
 
-  /** Over the facts of a case, and what the steps of one review came to. */
+  /**
+   * Creates a parser for conditions on the facts of a case and the outcomes of one review's steps.
+   */
   CriterionPart(PartContext known, StepNames steps) {
     this(known, Name.FACT, Optional.of(steps));
   }
@@ -62,7 +64,7 @@ public final class CriterionPart {
     this.steps = steps;
   }
 
-  /** The criterion below a key, if there is one. */
+  /** Parses the criterion under a key, if there is one. */
   public Optional<Criterion> maybe(Section section, String key) {
     return section.node(key).map(this::criterion);
   }
@@ -79,7 +81,7 @@ public final class CriterionPart {
                     : in(section));
   }
 
-  /** The criterion whose keys stand in this section. */
+  /** Parses a criterion whose keys are directly in the section. */
   public Criterion in(Section section) {
     return presumed(section, said(section));
   }
@@ -109,7 +111,10 @@ public final class CriterionPart {
     return section.has("born") ? age(section) : ofFact(section);
   }
 
-  /** Where no step can be asked about, there is none of that name. */
+  /**
+   * Parses a test of a step's outcome. Where no steps are in scope, the reference is reported as
+   * unknown.
+   */
   private Criterion cameTo(Section section) {
     Optional<Node.Text> step = section.maybe("step");
     String id = step.map(Node.Text::text).orElse("");
@@ -136,7 +141,7 @@ public final class CriterionPart {
         id, oneOf, section.maybe("words").map(Node.Text::text).orElse(came));
   }
 
-  /** A day that lies no longer than so long before another. */
+  /** Parses a test that one date is at most a given period before another. */
   private Criterion notLongBefore(Section section) {
     Optional<Field> first = fact(section, "fact");
     Optional<Field> second = fact(section, "before");
@@ -190,7 +195,7 @@ public final class CriterionPart {
         .orElseGet(() -> factIs(section));
   }
 
-  /** A comparison with a number, or with the number that another fact holds. */
+  /** Parses a comparison with a literal number or with another numeric fact. */
   private Criterion number(Section section, String key, Optional<Field> field) {
     String than = section.text(key);
     boolean plain = than.matches("\\d{1,9}");

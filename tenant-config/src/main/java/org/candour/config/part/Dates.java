@@ -6,7 +6,9 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.config.defect.Defects;
 import org.candour.config.tree.Node;
 
-/** Reads a day. */
+/**
+ * Parses an ISO date in a framework. On invalid input it reports an error and returns the epoch.
+ */
 public final class Dates {
   private Dates() {}
 

@@ -9,7 +9,7 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Owner;
 import org.candour.pathway.StandingDuty;
 
-/** Reads the duties that stand outside any one review, at the top and of bodies. */
+/** Parses the standing duties, which belong to no review, at the top level and in bodies. */
 public final class DutiesPart {
   private final PartContext known;
   private final Map<String, StandingDuty> all = new LinkedHashMap<>();
@@ -18,12 +18,12 @@ public final class DutiesPart {
     this.known = known;
   }
 
-  /** Reads those below {@code duties} of the framework. Their ids differ in the whole of it. */
+  /** Parses the top-level {@code duties}. Duty ids are unique across the whole framework. */
   public void read(Section root) {
     root.each("duties", section -> duty(section, Optional.empty()));
   }
 
-  /** Reads those that stand with a body. */
+  /** Parses the duties declared in a body. */
   public void ofBody(Section body) {
     body.each("duties", section -> duty(section, Optional.of(body.id())));
   }

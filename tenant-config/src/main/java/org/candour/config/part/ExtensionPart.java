@@ -12,8 +12,8 @@ import org.candour.time.Limit;
 import org.candour.time.Window;
 
 /**
- * Reads who sets the day of a limit, or may extend it, and by how much in all. "none" says aloud
- * that nobody may, which is also what silence means.
+ * Parses who sets or may extend a deadline, and by how much in total. "none" states explicitly that
+ * it cannot be extended, which is also the default.
  */
 final class ExtensionPart {
   private final PartContext known;
@@ -62,7 +62,10 @@ final class ExtensionPart {
         section.maybe("times").map(text -> WordSet.TIMES.of(Optional.of(text), known.defects())));
   }
 
-  /** Each may give more than the one before; after one who may give any time, nobody is needed. */
+  /**
+   * Checks that each level can grant more than the previous one. A level that follows an unlimited
+   * one is never needed.
+   */
   private void ascending(List<Extension> turns, Node.Items items) {
     for (int i = 1; i < turns.size(); i++) {
       Extension turn = turns.get(i);

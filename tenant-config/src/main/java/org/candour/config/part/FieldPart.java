@@ -13,9 +13,9 @@ import org.candour.form.FieldKind;
 import org.candour.form.Option;
 import org.candour.form.Part;
 
-/** Reads one typed question: a fact of the case, or a question of a form. */
+/** Parses a typed field: a fact of the case or a question on a form. */
 final class FieldPart {
-  /** The keys of a question. */
+  /** The keys that define a field. */
   static final List<String> KEYS =
       List.of(
           "name",
@@ -47,7 +47,7 @@ final class FieldPart {
     return one(id, section);
   }
 
-  /** A question of its own that is no group. */
+  /** Parses a standalone field that is not a repeating group. It may be a chronology. */
   private Field one(String id, Section section) {
     Field field = single(id, section, WordSet.ALONE);
     Map<String, String> columns = columns(section);
@@ -65,7 +65,7 @@ final class FieldPart {
     return field;
   }
 
-  /** What the policy calls the columns of a chronology, by id. */
+  /** Parses the labels of a chronology's columns, by id. */
   private Map<String, String> columns(Section section) {
     Map<String, String> columns = new LinkedHashMap<>();
     if (!section.holds("one of")) {
@@ -74,7 +74,7 @@ final class FieldPart {
     return columns;
   }
 
-  /** How many of them one answer may have. */
+  /** Parses the maximum number of rows in a repeating group. */
   private int most(Section section) {
     Optional<Node.Text> said = section.maybe("up to");
     Optional<Integer> most =
@@ -100,7 +100,7 @@ final class FieldPart {
     return new Part(field, !section.yes("may be left out", false));
   }
 
-  /** A question that is no group. */
+  /** Parses a single-valued field. */
   private Field single(String id, Section section, WordSet<FieldKind> kinds) {
     List<Option> options = options(section, "one of");
     if (!options.isEmpty()) {
@@ -144,7 +144,7 @@ final class FieldPart {
         false);
   }
 
-  /** What stands for a question that is not there. */
+  /** Returns a placeholder for an unknown field, so that parsing can continue. */
   Field nothing(String id) {
     return new Field(id, id, Optional.empty(), FieldKind.YES_NO, List.of(), true);
   }
@@ -153,7 +153,7 @@ final class FieldPart {
     return kinds.of(section.needed("takes").flatMap(section::text), known.defects());
   }
 
-  /** A coded list: ids and their labels. */
+  /** Parses a coded list of ids and labels. */
   List<Option> options(Section section, String key) {
     return section.entries(key, node -> node).entrySet().stream()
         .map(e -> option(section, e.getKey(), e.getValue()))
@@ -167,7 +167,7 @@ final class FieldPart {
     return new Option(id, section.text(label).map(Node.Text::text).orElse(id));
   }
 
-  /** Says that a text is none of a field's answers, if it is none. */
+  /** Reports an error if the text is not one of the field's coded answers. */
   void check(Field field, Node.Text answer) {
     List<String> answers =
         field.kind() == FieldKind.YES_NO

@@ -20,7 +20,7 @@ import org.candour.time.Days;
 import org.candour.time.Recurrence;
 import org.candour.time.When;
 
-/** Reads how often a thing is asked for outside any one review. */
+/** Parses the frequency of a meeting or duty that belongs to no review. */
 public final class FrequencyPart {
   private final PartContext known;
   private final LimitText amounts;
@@ -30,7 +30,7 @@ public final class FrequencyPart {
     this.amounts = new LimitText(known);
   }
 
-  /** What the section asks: one frequency, or a count and the months that are usual for it. */
+  /** Parses one frequency, or a minimum count together with its usual months. */
   public List<Frequency> frequencies(Section section) {
     if (section.has("within")) {
       return List.of(after(section));
@@ -41,7 +41,7 @@ public final class FrequencyPart {
     return section.has("in") ? List.of(months(section, "in", false)) : counted(section);
   }
 
-  /** The day from which it is asked; empty: since the framework takes effect. */
+  /** Parses the start date; empty means the framework's effective date. */
   public Optional<LocalDate> since(Section section) {
     return section.maybe("since").map(this::since);
   }

@@ -10,7 +10,7 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Guard;
 import org.candour.pathway.ReasonOwed;
 
-/** Reads when a step belongs to a review and what must have come first. */
+/** Parses a step's guard: when the step applies and what must precede it. */
 final class GuardPart {
   private final PartContext known;
   private final StepNames steps;
@@ -40,7 +40,7 @@ final class GuardPart {
             .toList());
   }
 
-  /** A case in which the step is taken only with a reason. */
+  /** Parses a circumstance in which the step requires a reason. */
   private ReasonOwed reason(Section section) {
     return new ReasonOwed(
         known.rules().of(section),
@@ -48,7 +48,10 @@ final class GuardPart {
         section.maybe("held").map(text -> WordSet.HELD.of(Optional.of(text), known.defects())));
   }
 
-  /** Earlier steps that whoever takes this one had no part in; the referral is one too. */
+  /**
+   * Parses a separation of duties: the earlier steps, which may include the referral, that this
+   * step's actor must have had no part in.
+   */
   private Stream<Guard.Apart> apart(Section section, String key, boolean agency) {
     return section.texts(key).stream()
         .map(
@@ -60,7 +63,7 @@ final class GuardPart {
                     agency));
   }
 
-  /** A step by its id, or a step with what it must have come to. */
+  /** Parses a prerequisite: a step id, or a step with its required outcomes. */
   private List<Guard.After> after(Node node, Section section) {
     if (!(node instanceof Node.Keys keys)) {
       return section.text(node).stream()

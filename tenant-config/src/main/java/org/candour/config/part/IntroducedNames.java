@@ -15,15 +15,15 @@ import org.candour.config.defect.Defects;
 import org.candour.config.tree.Node;
 
 /**
- * Every id that a framework introduces, with what it is called. Read before anything else, so that
- * order is free.
+ * The ids that a framework declares, with their display names. They are collected in a first pass,
+ * so that a reference may precede its declaration.
  */
 public final class IntroducedNames {
   private static final Pattern SLUG = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
   private static final Pattern OTHER_SIGNS = Pattern.compile("[^a-z0-9]+");
   private static final int LONGEST = 60;
 
-  /** How many ids a defect names. */
+  /** The maximum number of candidate ids listed in an error. */
   private static final int MOST_NAMED = 12;
 
   private final Map<Name, Map<String, String>> all = new EnumMap<>(Name.class);
@@ -64,7 +64,7 @@ public final class IntroducedNames {
     return (kind == Name.AGENCY ? "an " : "a ") + kind.word();
   }
 
-  /** Checks the form of an id. */
+  /** Validates the format of an id. */
   public void slug(Node.Text id) {
     if (id.text().length() > LONGEST || !SLUG.matcher(id.text()).matches()) {
       String meant = OTHER_SIGNS.matcher(id.text().toLowerCase(Locale.UK)).replaceAll("-");
@@ -77,7 +77,7 @@ public final class IntroducedNames {
     }
   }
 
-  /** What this id is called; the id itself when there is none such. */
+  /** Returns an id's display name, or the id itself if it is unknown. */
   public String called(Name kind, String id) {
     return ids(kind).getOrDefault(id, id);
   }
@@ -86,7 +86,7 @@ public final class IntroducedNames {
     return ids(kind).containsKey(id);
   }
 
-  /** This id, checked to be one of this kind. */
+  /** Returns the id, reporting an error if it is not declared with this kind. */
   public String check(Name kind, Node.Text id) {
     if (!has(kind, id.text())) {
       dangling(kind.word(), id, ids(kind).keySet());
@@ -94,7 +94,10 @@ public final class IntroducedNames {
     return id.text();
   }
 
-  /** The kind of owner that this id names. */
+  /**
+   * Returns the kind of owner that an id names. Reports an error and returns empty if it is
+   * unknown.
+   */
   public Optional<Name> owner(Node.Text id) {
     Optional<Name> kind =
         Arrays.stream(Name.values())
@@ -113,8 +116,8 @@ public final class IntroducedNames {
   }
 
   /**
-   * The id of what goes by these words, with an article or without, or of the body whose chair they
-   * name.
+   * Looks up an owner's id by display name, with or without an article. Also resolves "chair of" a
+   * body.
    */
   Optional<String> goesBy(String words) {
     String plain = plain(words);
@@ -137,12 +140,12 @@ public final class IntroducedNames {
     return words.strip().toLowerCase(Locale.UK).replaceFirst("^(the|an?) ", "");
   }
 
-  /** Says that something is named by words and has an id. */
+  /** Warns that an item is referred to by its display name instead of its id. */
   void byWords(Node.Text words, String id) {
     defects.add(words.place(), Kind.NAMED_BY_WORDS, words.text(), id);
   }
 
-  /** Says that a reference leads nowhere. */
+  /** Reports an unresolved reference, with suggestions. */
   public void dangling(String what, Node.Text id, Set<String> known) {
     if (defects.full()) {
       defects.add(id.place(), Kind.DANGLING, what, id.text());

@@ -9,7 +9,7 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Ladder;
 import org.candour.rule.Rule;
 
-/** Reads where a disagreement goes, rung by rung. */
+/** Parses the escalation path for disagreements, level by level. */
 public final class LadderPart {
   private static final String ONE_OF = "one of";
 
@@ -33,7 +33,7 @@ public final class LadderPart {
     return Section.read(node, known.defects(), s -> block(s, ofLadder));
   }
 
-  /** What is kept from being done meanwhile. It has to say steps or reviews. */
+  /** Parses what is blocked during an escalation. It must name steps or reviews. */
   private Ladder.Block block(Section section, Rule ofLadder) {
     if (!section.has("steps") && !section.has("reviews")) {
       section.missing(Kind.MISSING, "steps");
@@ -59,7 +59,7 @@ public final class LadderPart {
                 known.rules().maybe(s)));
   }
 
-  /** Who sits on a rung, or who of several by kind of case. */
+  /** Parses a level's owner, or its alternative owners by kind of case. */
   private List<Ladder.Route> routes(Section rung) {
     if (!rung.has(ONE_OF)) {
       return List.of(route(rung));

@@ -23,7 +23,7 @@ import org.candour.time.OfficeDaysCount;
 import org.candour.time.UntilTime;
 import org.candour.time.Window;
 
-/** Reads the time limits of a step: one that stands in the step itself, or a list of them. */
+/** Parses a step's time limits, written inline in the step or as a list. */
 final class LimitPart {
   private static final List<String> SHAPES =
       List.of(
@@ -54,7 +54,7 @@ final class LimitPart {
     this.anchors = new AnchorPart(known, steps);
   }
 
-  /** The limits, and after them the targets that stand beside one. */
+  /** Returns the limits, followed by any targets that accompany them. */
   List<TimeLimit> limits(Section step, Rule rule) {
     List<TimeLimit> all = new ArrayList<>();
     List<TimeLimit> targets = new ArrayList<>();
@@ -74,7 +74,10 @@ final class LimitPart {
     return all;
   }
 
-  /** The cases that one of several limits is for. What looks ahead holds for every case. */
+  /**
+   * Parses the condition on a listed limit. {@code at least} and {@code not before} apply to every
+   * case and cannot have one.
+   */
   private Optional<Criterion> when(Section limit) {
     Optional<Criterion> when = new CriterionPart(known, steps).maybe(limit, "when");
     for (String ahead : List.of("at least", "not before")) {
@@ -104,8 +107,8 @@ final class LimitPart {
   }
 
   /**
-   * Whether the limit itself is only an aim. An amount is an aim beside it, counted from the same
-   * event.
+   * Returns whether the limit itself is only a target. An amount instead adds a separate target,
+   * counted from the same event.
    */
   private boolean target(
       Node.Text text, Section section, TimeLimit limit, List<TimeLimit> targets) {
@@ -169,7 +172,7 @@ final class LimitPart {
     return days;
   }
 
-  /** The shapes that have an amount and an event. */
+  /** Parses the kinds of limit that have an amount and an event. */
   private Shape counted(Section section) {
     if (section.has("between")) {
       return section
@@ -199,10 +202,12 @@ final class LimitPart {
     return section.maybe(key).map(amounts::days).orElse(new Days(0));
   }
 
-  /** Whether days on which the office is closed count, as where a law sets the limit. */
+  /**
+   * Counts office closure days as working days if the section says so, as for a statutory limit.
+   */
   private static Limit officeDays(Section section, Limit limit) {
     if (!section.yes(OFFICE, false) || limit.equals(new Days(0))) {
-      return limit; // nothing, also where the amount could not be read
+      return limit; // Zero is also the fallback for an unparseable amount.
     }
     if (!OfficeDaysCount.inWorkingDays(limit)) {
       section.missing(Kind.NOT_TOGETHER, OFFICE, limit.words());
@@ -251,7 +256,7 @@ final class LimitPart {
         .orElseGet(() -> new Shape.Within(new Days(0), anchors.referral()));
   }
 
-  /** By a day that has a number, or by a meeting. */
+  /** Parses {@code by}: a numbered day or a meeting. */
   private Shape.Within by(Node.Text by, Section section) {
     return AnchorPart.isMeeting(by.text())
         ? new Shape.Within(byTime(section, new Days(0)), anchors.named(by))
@@ -259,7 +264,7 @@ final class LimitPart {
             byTime(section, officeDays(section, amounts.day(by))), anchors.of(section));
   }
 
-  /** Whether the first day counts, and at what time the last one ends. */
+  /** Applies {@code including the day} and the time at which the last day ends. */
   private Limit exactly(Section section, Limit limit) {
     boolean including = section.yes("including the day", false);
     if (including && limit.toTheMoment()) {

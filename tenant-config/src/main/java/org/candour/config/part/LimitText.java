@@ -30,9 +30,9 @@ import org.candour.time.Window;
 import org.candour.time.WorkingDays;
 
 /**
- * Amounts of time as people write them: "5 working days", "24 hours", "5.5 months", "8 weeks
- * leaving out August", "day 15". "Day n" is counted by the partnership's convention; "n working
- * days" always begins on the day after.
+ * Parses amounts of time such as "5 working days", "24 hours", "5.5 months", "8 weeks leaving out
+ * August" and "day 15". "Day n" follows the partnership's counting convention; "n working days"
+ * always starts on the following day.
  */
 final class LimitText {
   private static final Pattern AMOUNT =
@@ -116,7 +116,7 @@ final class LimitText {
     known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), form, meant);
   }
 
-  /** A window refuses to close before it opens. */
+  /** Builds a window, reporting an error if it closes before it opens. */
   private Window window(Limit opens, Limit closes, Node.Text text) {
     try {
       return new Window(opens, closes);
@@ -143,7 +143,7 @@ final class LimitText {
         : Optional.empty();
   }
 
-  /** An amount that a target may be; none for a yes or a no. */
+  /** Parses a target's amount; empty for yes or no. */
   Optional<Limit> aim(Node.Text text) {
     Optional<Limit> aim = day(text.text()).or(() -> amount(text.text()));
     if (aim.isEmpty() && !text.text().equals("yes") && !text.text().equals("no")) {
@@ -152,17 +152,17 @@ final class LimitText {
     return aim;
   }
 
-  /** An amount that is no hours, since hours are not counted back. */
+  /** Parses an amount other than hours, which cannot be counted backwards. */
   Limit days(Node.Text text) {
     return read(text, DAYS_ONLY, t -> amount(t).filter(limit -> !limit.toTheMoment()));
   }
 
-  /** An amount that is counted back from what is still to come. */
+  /** Returns an amount counted back from a future event. */
   Limit back(Limit gap) {
     return new Before(gap);
   }
 
-  /** How often a thing comes round. */
+  /** Parses a recurrence period. */
   Recurrence every(Node.Text text, boolean fromTheLast) {
     Optional<Limit> period =
         Optional.ofNullable(ROUNDS.get(text.text()))
@@ -173,7 +173,7 @@ final class LimitText {
     return new Recurrence(period.orElse(new Months(1, false)), fromTheLast);
   }
 
-  /** A time of the clock. */
+  /** Parses a time of day. */
   Optional<LocalTime> time(Node.Text text) {
     if (text.text().equals("noon") || text.text().equals("midday")) {
       return Optional.of(LocalTime.NOON);
@@ -185,7 +185,7 @@ final class LimitText {
     return Optional.of(LocalTime.parse(text.text()));
   }
 
-  /** Two days and those between them: of each year, or once where they have a year. */
+  /** Parses an inclusive date range: annual, or one-off if the dates have years. */
   Barred between(Node.Text text) {
     Matcher once = ONCE.matcher(text.text());
     if (!once.matches()) {
@@ -208,7 +208,7 @@ final class LimitText {
     }
   }
 
-  /** Two days of the year and those between them. */
+  /** Parses an annual date range. */
   private Barred.EachYear eachYear(Node.Text text) {
     Matcher both = TWO_DAYS.matcher(text.text());
     if (!both.matches()) {

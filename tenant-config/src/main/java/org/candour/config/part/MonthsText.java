@@ -8,11 +8,11 @@ import org.candour.config.defect.Defect.Kind;
 import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 
-/** Reads months of the year by their names. */
+/** Parses a list of month names. */
 public final class MonthsText {
   private MonthsText() {}
 
-  /** The months below a key that is there; at least one must be named. */
+  /** Parses the months under an existing key. At least one is required. */
   public static Set<Month> of(Section section, String key, PartContext known) {
     Set<Month> months = EnumSet.noneOf(Month.class);
     for (Node.Text text : section.texts(key)) {

@@ -10,8 +10,8 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Move;
 
 /**
- * Reads steps, or steps with what they may come to. Outside a review they are checked once all
- * reviews are read.
+ * Parses references to steps, optionally with outcomes. Outside a review they are validated later,
+ * once all reviews have been parsed.
  */
 record MovePart(Optional<StepNames> steps) {
 

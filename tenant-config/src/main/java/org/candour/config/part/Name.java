@@ -1,6 +1,6 @@
 package org.candour.config.part;
 
-/** The kinds of thing that a framework names in one part and refers to in others. */
+/** The kinds of item that a framework declares in one section and refers to in others. */
 public enum Name {
   DOCUMENT("documents", "document"),
   TAG("tags", "tag"),
@@ -22,17 +22,17 @@ public enum Name {
     this.word = word;
   }
 
-  /** The key of the part that lists them. */
+  /** Returns the key of the section that declares them. */
   String part() {
     return part;
   }
 
-  /** What one of them is called. */
+  /** Returns the singular noun used in messages. */
   String word() {
     return word;
   }
 
-  /** Whether it may own a duty, so that its ids must differ from those of all other such kinds. */
+  /** Returns whether this kind can own a duty. All such kinds share one id namespace. */
   boolean mayOwn() {
     return this == TAG || this == AGENCY || this == POST || this == BODY || this == OUTSIDE;
   }

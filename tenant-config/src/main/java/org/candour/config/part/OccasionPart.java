@@ -5,7 +5,7 @@ import org.candour.config.tree.Node;
 import org.candour.config.tree.Section;
 import org.candour.framework.Occasion;
 
-/** Reads something that may happen and ask for something outside a review. */
+/** Parses an occasion: an event that can trigger a requirement outside any review. */
 public final class OccasionPart {
   private final PartContext known;
 

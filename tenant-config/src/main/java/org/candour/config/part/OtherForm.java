@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Days and amounts as people also write them, in the form that the language has for them. */
+/** Converts informally written dates and amounts to the notation of the framework language. */
 public final class OtherForm {
   private static final Pattern DAY =
       Pattern.compile("(\\d{1,2})(?:st|nd|rd|th)?[ ./-]+(\\p{L}{3,9}|\\d{1,2})[ ./-]+(\\d{4})");
@@ -58,7 +58,7 @@ public final class OtherForm {
 
   private OtherForm() {}
 
-  /** The day that “1 April 2026” or “01/04/2026” is, written as the language has it. */
+  /** Converts a date such as "1 April 2026" or "01/04/2026" to ISO format. */
   static Optional<String> day(String text) {
     Matcher day = DAY.matcher(text.strip());
     if (!day.matches()) {
@@ -77,7 +77,7 @@ public final class OtherForm {
   }
 
   /**
-   * How many people, or which share of them: “3 people”, “50%” and “two thirds” are 3, half, 2/3.
+   * Normalises a head count or share: "3 people", "50%" and "two thirds" become 3, half and 2/3.
    */
   public static String count(String text) {
     String now = amount(text);
@@ -92,7 +92,7 @@ public final class OtherForm {
     return people.matches() ? people.group(1) : now;
   }
 
-  /** An amount with its numbers in figures and its days named as the language does. */
+  /** Normalises an amount to digits and the language's units. */
   public static String amount(String text) {
     String now = text.strip().toLowerCase(Locale.UK);
     for (int i = 0; i < NUMBERS.size(); i++) {

@@ -9,15 +9,18 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Owner;
 
 /**
- * Reads who owes, decides or may: a post, a body, an agency, a tag, a chair, each involved agency,
- * every agency or every one with a tag, or someone outside.
+ * Parses an owner: a post, a body, an agency, a tag, a body's chair, each involved agency, every
+ * agency (optionally with a tag), or an external party.
  */
 final class OwnerPart {
   private static final String CHAIR_OF = "chair of ";
   private static final String EVERY = "every ";
   private static final String EACH_INVOLVED = "each involved agency";
 
-  /** How people write of the agencies of a review, and of whoever referred, where they are told. */
+  /**
+   * The accepted phrases for a review's involved agencies as recipients. Those for the referrer
+   * follow.
+   */
   private static final Set<String> INVOLVED =
       Set.of(
           EACH_INVOLVED,
@@ -35,7 +38,7 @@ final class OwnerPart {
     this.names = known.names();
   }
 
-  /** The owner of a step. A step nobody owns is a defect of its own. */
+  /** Parses a step's owner. A missing owner has its own kind of error. */
   Owner who(Section section) {
     Optional<Node> node = section.node("who");
     if (node.isEmpty()) {
@@ -85,8 +88,8 @@ final class OwnerPart {
   }
 
   /**
-   * Somebody who is told: an id of this framework, the chair of a body, or plain words for whoever
-   * has no id. Words that are the name of something with an id are a second name of it.
+   * Parses a recipient: an id, a body's chair, or free text for a party with no id. Warns if the
+   * free text is the name of an item that has an id.
    */
   Owner told(Node.Text who) {
     String id = who.text();

@@ -12,12 +12,13 @@ import org.candour.form.FieldKind;
 import org.candour.rule.Rule;
 
 /**
- * Reads one document or clause that a step must contain: whoever does the step has to say that it
- * is in it, and cannot do it without.
+ * Parses a document or clause under {@code must contain}. The user must confirm that it is included
+ * before completing the step.
  */
 record PackPart(PartContext known, Rule rule) {
   /**
-   * The question that asks for it: by its name alone, or with a rule and a condition of its own.
+   * Builds the confirmation question from a bare name, or from a section with its own rule and
+   * condition.
    */
   Ask ask(Node node) {
     return Section.read(named(node), known.defects(), this::ask);

@@ -8,7 +8,8 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Paper;
 
 /**
- * Reads a paper of a review: what it is drawn from and how, who may see it, how long it is a draft.
+ * Parses a review's paper: its sources and how they are merged, who can see it, and how long it
+ * remains a draft.
  */
 public final class PaperPart {
   private final PartContext known;
@@ -34,7 +35,7 @@ public final class PaperPart {
         merges(section));
   }
 
-  /** Both or neither: an order of nothing, and entries in no order, are no paper. */
+  /** Parses {@code entries of} and {@code in order of}, which must be given together. */
   private static Optional<Paper.Merge> merges(Section section) {
     Optional<String> question = step(section, "entries of");
     Optional<String> by = step(section, "in order of");

@@ -11,7 +11,7 @@ import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.time.Counting;
 
-/** What every part of a framework may need while it is read. */
+/** The state shared by the section parsers while a framework is parsed. */
 public final class PartContext {
   private final IntroducedNames names;
   private final RuleBook rules;
@@ -49,17 +49,17 @@ public final class PartContext {
     return defects;
   }
 
-  /** The duties outside any review that were read so far. */
+  /** Returns the parser that accumulates the standing duties. */
   public DutiesPart duties() {
     return duties;
   }
 
-  /** The duties of the case itself, as others refer to them. */
+  /** Returns the names of the case's own duties, for resolving references. */
   public StepNames caseDuties() {
     return caseDuties;
   }
 
-  /** The name of the first review that has a step of this id. */
+  /** Returns the name of the first review that has a step with this id. */
   Optional<String> stepOfReview(String step) {
     return reviews.entries().entrySet().stream()
         .filter(review -> new StepNames(review.getValue().value(), names).has(step))
@@ -75,14 +75,14 @@ public final class PartContext {
     counting = read;
   }
 
-  /** Reads the vocabulary of facts, which criteria and forms then draw on. */
+  /** Parses the facts, which criteria and forms then refer to. */
   public Map<String, Field> readFacts(Section root) {
     facts.putAll(root.each("facts", this::fact));
     orders.forEach(this::ordered);
     return facts;
   }
 
-  /** Only what has a day can lie before another. */
+  /** Checks that both facts in a {@code not before} are dates. */
   private void ordered(String fact, Node.Text before) {
     Field later = facts.get(fact);
     Field earlier = facts.get(before.text());
@@ -96,7 +96,7 @@ public final class PartContext {
     return fact.kind() == FieldKind.DAY || fact.kind() == FieldKind.MOMENT;
   }
 
-  /** Reads what may be asked about a person who is to be appointed. */
+  /** Parses the questions that may be asked about an appointee. */
   public Map<String, Field> readAppointmentAsks(Section root) {
     appointmentAsks.putAll(
         root.each("appointment asks", s -> new FieldPart(this).field(s.id(), s)));
@@ -120,7 +120,7 @@ public final class PartContext {
     return Optional.ofNullable(facts.get(id));
   }
 
-  /** A fact of the case, or a question asked on an appointment, by the vocabulary it is from. */
+  /** Looks up a case fact or an appointment question, depending on the vocabulary. */
   Optional<Field> field(Name vocabulary, String id) {
     return vocabulary == Name.FACT ? fact(id) : Optional.ofNullable(appointmentAsks.get(id));
   }
@@ -129,7 +129,7 @@ public final class PartContext {
     return facts.keySet();
   }
 
-  /** What happened on the date that a fact holds, in words. */
+  /** Returns a description of the event that a date fact records. */
   String event(String fact) {
     return events.getOrDefault(fact, names.called(Name.FACT, fact));
   }

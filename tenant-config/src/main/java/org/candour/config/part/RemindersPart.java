@@ -9,7 +9,9 @@ import org.candour.pathway.ReminderLadder;
 import org.candour.pathway.ReminderLadder.Reminder;
 import org.candour.rule.Rule;
 
-/** Reads when people are reminded, of everything or of one step, and who is told besides. */
+/**
+ * Parses the reminder schedule of a framework or of one step, including any additional recipients.
+ */
 public final class RemindersPart {
   private static final String RUNGS = "rungs";
   private static final String BEFORE = "working days before";
@@ -21,7 +23,7 @@ public final class RemindersPart {
     this.known = known;
   }
 
-  /** What stands below {@code reminders}; empty where that is not there. */
+  /** Parses {@code reminders}; empty if the key is absent. */
   public Optional<ReminderLadder> reminders(Section section) {
     return section.in("reminders", this::ladder);
   }

@@ -9,7 +9,7 @@ import org.candour.config.tree.Section;
 import org.candour.pathway.Retention;
 import org.candour.pathway.Retention.KeptFor;
 
-/** Reads how long each kind of record is kept. */
+/** Parses the retention period for each kind of record. */
 public final class RetentionPart {
   private static final Pattern AMOUNT = Pattern.compile("([1-9][0-9]{0,2}) (year|month)s?");
   private static final String AN_AMOUNT = "years or months, such as 25 years or 18 months";

@@ -12,7 +12,7 @@ import org.candour.pathway.Prohibition;
 import org.candour.pathway.ReviewType;
 import org.candour.rule.Rule;
 
-/** Reads one type of review: its tests, its referral and its steps. */
+/** Parses a review type: its tests, referral and steps. */
 public final class ReviewPart {
   private final PartContext known;
 
@@ -20,7 +20,6 @@ public final class ReviewPart {
     this.known = known;
   }
 
-  /** The review types below {@code reviews}. */
   public java.util.Map<String, ReviewType> reviews(Section root) {
     return root.entries("reviews", node -> review(node, new StepNames(node, known.names())));
   }
@@ -69,7 +68,10 @@ public final class ReviewPart {
         new CriterionPart(known).in(section));
   }
 
-  /** A time limit on the referral itself stands at a duty that the referral does. */
+  /**
+   * Reports a time limit written on the referral itself. It belongs on a duty marked {@code done by
+   * referral}.
+   */
   private static void limited(Section section) {
     Stream.of("limits", "within", "between", "earliest of")
         .filter(section::holds)

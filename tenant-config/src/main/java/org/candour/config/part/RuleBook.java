@@ -18,8 +18,8 @@ import org.candour.rule.RuleId;
 import org.candour.rule.SetAside;
 
 /**
- * Every rule of a framework. A rule is stated in full in one place, beside what it is about, and
- * may be named by its id alone anywhere else. Stated twice, it must say the same.
+ * All the rules of a framework. A rule is defined in full once, next to what it governs, and may be
+ * referred to by id elsewhere. Duplicate definitions must be identical.
  */
 public final class RuleBook {
   private static final Set<String> KEYS =
@@ -63,7 +63,7 @@ public final class RuleBook {
     }
   }
 
-  /** Only the keys that state a rule: the others belong to whatever it is about. */
+  /** Keeps only the keys that define a rule; the rest belong to the enclosing section. */
   private static Node.Keys ofRule(Node.Keys at) {
     Map<String, Node.Entry> mine = new LinkedHashMap<>(at.entries());
     mine.keySet().retainAll(KEYS);
@@ -84,7 +84,10 @@ public final class RuleBook {
         setAside(section));
   }
 
-  /** Only what gives way to a reason can be set aside. */
+  /**
+   * Parses {@code set aside by}, which is valid only for a rule that can be overridden with a
+   * reason.
+   */
   private Optional<SetAside> setAside(Section section) {
     Map<String, String> posts = new LinkedHashMap<>();
     for (Node.Text post : section.texts("set aside by")) {
@@ -105,7 +108,7 @@ public final class RuleBook {
         comma < 0 ? "" : cites.text().substring(comma + 1).strip());
   }
 
-  /** The rule that a section states or names, if it does. */
+  /** Returns the rule that a section defines or refers to, if any. */
   public Optional<Rule> maybe(Section section) {
     boolean states = KEYS.stream().filter(section::has).count() > 0;
     Optional<Node.Text> id = section.maybe("rule");
@@ -122,7 +125,7 @@ public final class RuleBook {
     return id.map(this::named);
   }
 
-  /** The rule that a section must state or name. */
+  /** Returns the rule that a section defines or refers to, reporting an error if there is none. */
   public Rule of(Section section) {
     return maybe(section)
         .orElseGet(
@@ -132,7 +135,7 @@ public final class RuleBook {
             });
   }
 
-  /** The rule of this id. */
+  /** Resolves a rule id. If it is unknown, reports an error and returns a placeholder. */
   Rule named(Node.Text id) {
     Stated found = stated.get(id.text());
     if (found == null) {
@@ -151,14 +154,14 @@ public final class RuleBook {
         Optional.empty());
   }
 
-  /** All rules by id, in the order of the document. */
+  /** Returns all rules by id, in document order. */
   public Map<String, Rule> all() {
     Map<String, Rule> all = new LinkedHashMap<>();
     stated.forEach((id, s) -> all.put(id, s.rule()));
     return Collections.unmodifiableMap(all);
   }
 
-  /** The parts that carry several rules, in the order they were read. */
+  /** Returns the sections that carry additional rules, in parse order. */
   public List<Beside> beside() {
     return Collections.unmodifiableList(beside);
   }

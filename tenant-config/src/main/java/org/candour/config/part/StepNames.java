@@ -6,8 +6,8 @@ import java.util.Set;
 import org.candour.config.tree.Node;
 
 /**
- * The steps of one review as other steps refer to them: their ids, what it is called when they are
- * done, what they may come to.
+ * The steps of one review, for resolving references: their ids, names, completion events and
+ * outcomes.
  */
 final class StepNames {
   private final Map<String, String> events = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class StepNames {
     steps.forEach((id, step) -> gather(id, step.value()));
   }
 
-  /** The duties of the case itself, which begin with the first referral. */
+  /** Returns the table of the case's own duties, which start at the first referral. */
   static StepNames ofCase(Node root, IntroducedNames names) {
     return new StepNames("the case was referred", below(root, CaseDutiesPart.KEY), names);
   }
@@ -66,7 +66,7 @@ final class StepNames {
         : otherwise;
   }
 
-  /** What it is called that the referral came in. */
+  /** Returns the description of the referral event. */
   String referral() {
     return referral;
   }
@@ -79,22 +79,21 @@ final class StepNames {
     return events.keySet();
   }
 
-  /** What it is called that a step was done. */
+  /** Returns the description of a step's completion event. */
   String event(String step) {
     return events.getOrDefault(step, step);
   }
 
-  /** What people call a step. */
   String called(String step) {
     return called.getOrDefault(step, step);
   }
 
-  /** What people call something that a step may come to. */
+  /** Returns the display name of a step's outcome. */
   String called(String step, String outcome) {
     return outcomes.getOrDefault(step, Map.of()).getOrDefault(outcome, outcome);
   }
 
-  /** This id, checked to be a step of the same pathway. */
+  /** Returns the id, reporting an error if it is not a step of this pathway. */
   String check(Node.Text step) {
     if (!has(step.text())) {
       names.dangling("step", step, events.keySet());
@@ -102,7 +101,7 @@ final class StepNames {
     return step.text();
   }
 
-  /** This id, checked to be something that a step may come to. */
+  /** Returns the id, reporting an error if it is not an outcome of the step. */
   String checkOutcome(String step, Node.Text outcome) {
     Set<String> ids = outcomes.getOrDefault(step, Map.of()).keySet();
     if (has(step) && !ids.contains(outcome.text())) {

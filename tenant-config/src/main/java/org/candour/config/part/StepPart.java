@@ -23,7 +23,7 @@ import org.candour.pathway.StepMails;
 import org.candour.pathway.TimeLimit;
 import org.candour.rule.Rule;
 
-/** Reads one step of a review: a duty, a decision or an endorsement. */
+/** Parses one step of a review: a duty, a decision or an endorsement. */
 final class StepPart {
   private static final String NOT_SET = "not set";
   private static final String AGREES = "a manager agrees first";
@@ -38,12 +38,12 @@ final class StepPart {
     this.steps = steps;
   }
 
-  /** By step, what whoever takes it may not see. */
+  /** Returns, by step, the steps that are hidden from its owner. */
   Map<String, Set<String>> blind() {
     return blind;
   }
 
-  /** By step, what is its own in the mails about it. */
+  /** Returns the step-specific email settings, by step. */
   Map<String, StepMails> mails() {
     return mails;
   }
@@ -60,7 +60,6 @@ final class StepPart {
     return section.has("endorsement") ? endorsement(section) : duty(section);
   }
 
-  /** A step that is a duty. */
   Step duty(Section section) {
     named(section);
     List<Option> answers = new FieldPart(known).options(section, "answers");
@@ -85,7 +84,7 @@ final class StepPart {
         agreedFirst(section, its.owner()));
   }
 
-  /** What it says by mail; nobody gets one where it tells nobody. */
+  /** Parses the text of the notification email, which requires recipients under {@code tells}. */
   private void notice(Section section) {
     Optional<String> says = section.maybe("notice says").map(Node.Text::text);
     if (says.isPresent()) {
@@ -96,7 +95,10 @@ final class StepPart {
     }
   }
 
-  /** Whether a manager of the agency has to agree; of anybody else nobody asks that here. */
+  /**
+   * Parses whether a manager must approve first, which is valid only for a step answered by each
+   * agency.
+   */
   private static boolean agreedFirst(Section section, Owner owner) {
     boolean asked = section.yes(AGREES, false);
     if (asked && !(owner instanceof Owner.ByAgency)) {
@@ -105,7 +107,7 @@ final class StepPart {
     return asked;
   }
 
-  /** The answers by which an agency says that it is involved. */
+  /** Parses the answers that mark an agency as involved. */
   private Set<String> involving(Section section, Set<String> answers) {
     List<Node.Text> said = section.texts("involves");
     said.stream()
@@ -136,7 +138,7 @@ final class StepPart {
         businessWhen(section));
   }
 
-  /** The cases in which it is business of that kind. */
+  /** Parses the condition under which the decision counts as its kind of business. */
   private Optional<Criterion> businessWhen(Section section) {
     if (section.holds("business when") && !section.holds("business")) {
       section.missing(Kind.MISSING, "business");
@@ -144,7 +146,7 @@ final class StepPart {
     return new CriterionPart(known).maybe(section, "business when");
   }
 
-  /** Where a disagreement goes. It must be said, even when the framework sets nothing. */
+  /** Parses the escalation path. The key is required, even if its value is "not set". */
   private Optional<String> ladder(Section section) {
     return section
         .needed("if they disagree")
@@ -243,7 +245,7 @@ final class StepPart {
         asks(section, rule, options));
   }
 
-  /** The questions put there, after them what must be in it. */
+  /** Returns the step's questions, followed by its {@code must contain} confirmations. */
   private List<Ask> asks(Section section, Rule rule, Set<String> options) {
     List<Ask> all = new ArrayList<>(new AskPart(known).asks(section, options));
     section
@@ -260,7 +262,7 @@ final class StepPart {
     return all;
   }
 
-  /** What every kind of step has. */
+  /** The properties shared by every kind of step. */
   private record Common(
       Rule rule, Guard guard, List<TimeLimit> limits, Owner owner, List<Ask> asks) {}
 }

@@ -22,7 +22,7 @@ import org.candour.quorum.vote.Majority;
 import org.candour.rule.Enforcement;
 import org.candour.time.Counting;
 
-/** A closed set of words that a framework writes in one place, and what each of them means. */
+/** A closed set of keywords in the framework language, each mapped to its value. */
 public record WordSet<T>(Map<String, T> meanings, T otherwise) {
   static final WordSet<Enforcement> LEVELS =
       new WordSet<>(Enforcement.INFORM)
@@ -41,7 +41,7 @@ public record WordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("short text", FieldKind.TEXT)
           .and("text", FieldKind.NARRATIVE);
 
-  /** What a question takes that stands in no group. */
+  /** The field types allowed outside a repeating group. */
   static final WordSet<FieldKind> ALONE = KINDS.and("chronology", FieldKind.CHRONOLOGY);
 
   static final WordSet<Strength> STRENGTHS =
@@ -117,7 +117,9 @@ public record WordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("Saturday", DayOfWeek.SATURDAY)
           .and("Sunday", DayOfWeek.SUNDAY);
 
-  /** The days of the week on which a thing may not be; none stands for those nobody works on. */
+  /**
+   * Maps {@code only on} to the excluded days of the week. The empty set means non-working days.
+   */
   static final WordSet<Set<DayOfWeek>> ONLY_ON =
       new WordSet<>(Set.<DayOfWeek>of()).and("working days", Set.of());
 
@@ -151,7 +153,10 @@ public record WordSet<T>(Map<String, T> meanings, T otherwise) {
     return new WordSet<>(more, otherwise);
   }
 
-  /** What a text means; one defect when it is none of the words. */
+  /**
+   * Returns a keyword's value, or the default if it is absent. An unknown keyword is reported as an
+   * error.
+   */
   public T of(Optional<Node.Text> text, Defects defects) {
     return text.map(t -> of(t, defects)).orElse(otherwise);
   }

@@ -1,5 +1,6 @@
 /**
- * One part of a framework a class: read from the document, checked, with what to do about a defect.
+ * Parsers for the sections of a framework, one per class. Each validates what it reads and reports
+ * errors with a suggested fix.
  */
 @NullMarked
 package org.candour.config.part;

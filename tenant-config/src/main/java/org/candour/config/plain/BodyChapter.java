@@ -21,7 +21,7 @@ import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** A body: who sits, who chairs, when it is quorate, and how it decides. */
+/** Builds the plain-English chapter for a body: its seats, chair, quorum and voting method. */
 final class BodyChapter {
   private static final String BINDS = " It binds only once you adopt it.";
   private static final String ADOPTED =
@@ -159,7 +159,7 @@ final class BodyChapter {
                 .say(rule(), topic, "Recommended: " + saying.says() + BINDS, saying.parts()));
   }
 
-  /** Several quorums at once are a list. */
+  /** Describes a quorum. A compound quorum becomes a list. */
   private static Saying asks(Quorum quorum) {
     String who =
         " Only members and their deputies count, each person once." + Naming.online(quorum);

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A part of the policy with a heading.
+ * A headed section of the plain-English policy.
  *
- * @param id stands for it in an address; no two chapters share one
- * @param at the part of the document that it is about
+ * @param id a unique id, used in URLs
+ * @param at the document path that it describes
  */
 public record Chapter(
     String id, String title, String at, List<Clause> clauses, List<Chapter> chapters) {
@@ -16,12 +16,12 @@ public record Chapter(
     chapters = List.copyOf(chapters);
   }
 
-  /** A chapter that only gathers others. */
+  /** Creates a chapter that only groups subchapters. */
   static Chapter of(String id, String title, String at, List<Chapter> chapters) {
     return new Chapter(id, title, at, List.of(), chapters);
   }
 
-  /** Every clause in it, also of the chapters below, in order. */
+  /** Returns the clauses of this chapter and its subchapters, in order. */
   public Stream<Clause> all() {
     return Stream.concat(clauses.stream(), chapters.stream().flatMap(Chapter::all));
   }

@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 import org.candour.rule.Rule;
 
 /**
- * One rule and what the engine makes of it here. Nothing is stated without a rule: a clause has
- * one.
+ * A rule and the statements that describe how the engine applies it here. Every statement belongs
+ * to a rule.
  *
- * @param beside the rules that the same part of the framework carries with it
+ * @param beside the additional rules that the same section carries
  */
 public record Clause(Rule rule, List<Rule> beside, List<Statement> statements) {
   public Clause {
@@ -16,12 +16,12 @@ public record Clause(Rule rule, List<Rule> beside, List<Statement> statements) {
     statements = List.copyOf(statements);
   }
 
-  /** Its own rule, then those beside it. */
+  /** Returns the main rule followed by the additional ones. */
   public Stream<Rule> rules() {
     return Stream.concat(Stream.of(rule), beside.stream());
   }
 
-  /** What the engine does when a rule is not kept, for whoever reads the policy. */
+  /** Describes, for the reader of the policy, what the engine does when the rule is broken. */
   public static String whenNotKept(Rule rule) {
     return switch (rule.level()) {
       case REFUSE -> "Refused if not kept";

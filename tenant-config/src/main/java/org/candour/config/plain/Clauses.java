@@ -9,21 +9,22 @@ import org.candour.framework.Beside;
 import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 
-/**
- * Gathers what is stated in one chapter, rule by rule: each rule stands once, where it comes first.
- */
+/** Collects a chapter's statements, grouped by rule in order of first appearance. */
 final class Clauses {
   private final Naming naming;
   private final Map<Rule, List<Statement>> stated;
   private final Predicate<Beside> there;
   private final String at;
 
-  /** For what stands at this path of the document and below it. */
+  /** Creates a collector for a document path and everything under it. */
   Clauses(Naming naming, String path) {
     this(naming, path, one -> one.within(path));
   }
 
-  /** For what stands at this path, with the rules that are carried at these places. */
+  /**
+   * Creates a collector for a document path, with a filter that selects the additional rules to
+   * include.
+   */
   Clauses(Naming naming, String path, Predicate<Beside> there) {
     this(naming, path, there, new LinkedHashMap<>());
   }
@@ -36,17 +37,17 @@ final class Clauses {
     this.stated = stated;
   }
 
-  /** The same clauses, for what is read from this key of the part. */
+  /** Returns a view that attributes statements to a child key. */
   Clauses in(String key) {
     return from(at + "." + key);
   }
 
-  /** The same clauses, for what is read from this path. */
+  /** Returns a view that attributes statements to another path. */
   Clauses from(String path) {
     return new Clauses(naming, path, there, stated);
   }
 
-  /** The part of the document that is spoken of. */
+  /** Returns the document path being described. */
   String at() {
     return at;
   }
@@ -64,12 +65,12 @@ final class Clauses {
     add(rule, new Statement(topic, saying.says() + (whole ? "." : ""), saying.parts(), false, at));
   }
 
-  /** Says that the framework sets nothing. */
+  /** Adds a statement that the framework sets nothing here. */
   void silent(Rule rule, String topic, String says) {
     add(rule, new Statement(topic, says, List.of(), true, at));
   }
 
-  /** Nothing can be said twice of one rule in one chapter. */
+  /** Adds a statement unless the rule already has the same one in this chapter. */
   private void add(Rule rule, Statement statement) {
     List<Statement> its = stated.computeIfAbsent(rule, r -> new ArrayList<>());
     if (its.stream().noneMatch(statement::says)) {

@@ -10,14 +10,14 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
 /**
- * What an appointment asks of a person.
+ * Describes the conditions of an appointment.
  *
- * @param what what the person is to hold: "to the post of Reviewer"
+ * @param what the position, as a phrase such as "to the post of Reviewer"
  */
 record Eligible(Naming naming, Eligibility asked, String what) {
   private static final String TOPIC = "Who may be appointed";
 
-  /** States each part on its own rule, else on the rule of the post, seat or body. */
+  /** Adds each condition under its own rule, falling back to the rule of the post, seat or body. */
   void into(Clauses clauses, Rule rule) {
     asked
         .notIf()
@@ -30,7 +30,7 @@ record Eligible(Naming naming, Eligibility asked, String what) {
     }
   }
 
-  /** Every part, for where no rule is at hand. */
+  /** Describes every condition, for use where there is no rule to attach it to. */
   Stream<Saying> all() {
     return Stream.concat(
         asked.notIf().stream().map(this::excluded),
@@ -39,7 +39,7 @@ record Eligible(Naming naming, Eligibility asked, String what) {
             asked.by().isEmpty() ? Stream.empty() : Stream.of(made())));
   }
 
-  /** The first rule that any part has. */
+  /** Returns the first rule that any exclusion has. */
   Optional<Rule> rule() {
     return asked.notIf().stream().flatMap(one -> one.rule().stream()).findFirst();
   }

@@ -12,7 +12,10 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 import org.candour.time.Civil;
 
-/** What the words of the policy mean: its version, its organisations and its posts. */
+/**
+ * Builds the glossaries of the plain-English policy: version settings, local terms, shared names,
+ * organisations and posts.
+ */
 record Glossaries(Naming naming) {
   List<Glossary> all() {
     return List.of(

@@ -3,17 +3,18 @@ package org.candour.config.plain;
 import java.util.List;
 import java.util.Optional;
 
-/** Names that rules use, and settings: what the words of the chapters mean. */
+/** A titled list of the names and settings that the chapters use, with their meanings. */
 public record Glossary(String id, String title, List<Term> terms) {
   public Glossary {
     terms = List.copyOf(terms);
   }
 
   /**
-   * A name or setting and what it means.
+   * A name or setting and its meaning.
    *
-   * @param reading the reading taken where the document is unclear, for the partnership to confirm
-   * @param at the part of the document that it is read from
+   * @param reading the interpretation adopted where the source document is unclear, for the
+   *     partnership to confirm
+   * @param at the document path that it comes from
    */
   public record Term(String name, String means, Optional<String> reading, String at) {
     static Term of(String name, String means, String at) {

@@ -8,7 +8,7 @@ import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** Where disagreements go, and what waits meanwhile. */
+/** Builds the chapter on escalation paths and what is blocked during a disagreement. */
 record LadderChapter(Naming naming) {
 
   Chapter chapter() {
@@ -27,7 +27,7 @@ record LadderChapter(Naming naming) {
     return new Chapter("ladders", "Where disagreements go", clauses.at(), clauses.all(), List.of());
   }
 
-  /** How the list of rungs begins. */
+  /** Returns the sentence that introduces the list of levels. */
   static String begins(Ladder ladder) {
     return ladder.rungs().size() == 1
         ? "It is settled by:"
@@ -58,7 +58,7 @@ record LadderChapter(Naming naming) {
         : new Saying("by kind of case, the first of these:", routes);
   }
 
-  /** A body settles it as it decides anything else. */
+  /** Names who settles a level. A body does so at a meeting, as for any decision. */
   private static String settles(Owner who) {
     return who instanceof Owner.OfBody ? who.said() + ", at a meeting" : who.said();
   }

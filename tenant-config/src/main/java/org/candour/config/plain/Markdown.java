@@ -5,7 +5,9 @@ import java.util.stream.Collectors;
 import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 
-/** A policy in plain words as Markdown, to be kept beside the partnership's own documents. */
+/**
+ * Renders the plain-English policy as Markdown, for filing with the partnership's own documents.
+ */
 public final class Markdown {
   private static final int DEEPEST = 6;
 
@@ -13,7 +15,6 @@ public final class Markdown {
 
   private Markdown() {}
 
-  /** The whole policy. */
   public static String of(PlainPolicy policy) {
     Markdown page = new Markdown();
     page.line("# The policy of " + plain(policy.partnership()) + " in plain words");
@@ -93,7 +94,7 @@ public final class Markdown {
                 .orElse(""));
   }
 
-  /** A framework's words are words and no markup. */
+  /** Escapes Markdown syntax, so that a framework's text is never treated as markup. */
   private static String plain(String text) {
     return text.replaceAll("([\\\\`*_\\[\\]<>#|])", "\\\\$1").replace("\n", " ");
   }

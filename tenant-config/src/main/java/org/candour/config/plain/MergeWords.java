@@ -6,7 +6,7 @@ import org.candour.form.Field;
 import org.candour.form.Part;
 import org.candour.pathway.Paper;
 
-/** How a paper puts the entries of several answers in one order. */
+/** Describes how a paper merges the entries of several answers into one ordered list. */
 record MergeWords(Naming naming, Paper paper) {
   String said(Paper.Merge merge) {
     Optional<Field> asked =

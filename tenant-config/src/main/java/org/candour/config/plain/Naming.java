@@ -23,15 +23,15 @@ import org.candour.rule.Rule;
 import org.candour.rule.Sentence;
 import org.jspecify.annotations.Nullable;
 
-/** What things are called in one framework. */
+/** Looks up the display names of the items in one framework. */
 record Naming(Framework framework) {
 
-  /** The names of the facts of a case. */
+  /** Returns the vocabulary of case facts. */
   Vocabulary facts() {
     return new Names(framework.facts());
   }
 
-  /** The names of what is declared of somebody who is to be appointed. */
+  /** Returns the vocabulary of an appointee's declarations. */
   Vocabulary declared() {
     return new Names(framework.appointmentAsks());
   }
@@ -40,7 +40,7 @@ record Naming(Framework framework) {
     return framework.register();
   }
 
-  /** The rules that a part of the framework at these places carries beside this one. */
+  /** Returns the additional rules carried with this rule by the sections that match the filter. */
   List<Rule> beside(Rule rule, Predicate<Beside> there) {
     return framework.beside().stream()
         .filter(one -> one.rule().equals(rule.id().value()))
@@ -51,7 +51,7 @@ record Naming(Framework framework) {
         .toList();
   }
 
-  /** Fields by id as the vocabulary of a test. An id that is not listed stands for itself. */
+  /** A vocabulary backed by fields. An unknown id is used as its own name. */
   private record Names(Map<String, Field> fields) implements Vocabulary {
     @Override
     public String called(String fact) {
@@ -69,7 +69,7 @@ record Naming(Framework framework) {
     }
   }
 
-  /** Answers by their labels, in the order of the question. */
+  /** Joins the labels of the answers, in the question's order. */
   static String answers(@Nullable Field field, Set<String> oneOf) {
     List<Option> options = field == null ? List.of() : field.options();
     Stream<String> known =
@@ -85,24 +85,24 @@ record Naming(Framework framework) {
     return "“" + words + "”";
   }
 
-  /** What a tag is called. */
   String tag(String id) {
     return framework.tags().getOrDefault(id, Sentence.ofId(id));
   }
 
-  /** What a step of a review is called. */
   static String step(ReviewType type, String id) {
     return type.step(id).map(Step::name).orElseGet(() -> Sentence.ofId(id));
   }
 
-  /** What a type of review is called. */
   String review(String id) {
     return Optional.ofNullable(framework.reviews().get(id))
         .map(ReviewType::name)
         .orElseGet(() -> Sentence.ofId(id));
   }
 
-  /** A step, or what it may come to; a ladder's steps are those of whichever review has them. */
+  /**
+   * Describes a step and any outcomes named. An escalation path's steps are looked up in the first
+   * review that has them.
+   */
   String move(Move move) {
     Optional<Step> step =
         framework.reviews().values().stream()
@@ -117,7 +117,7 @@ record Naming(Framework framework) {
     return outcomes.isEmpty() ? name : name + " comes to " + Sentence.or(outcomes);
   }
 
-  /** The agencies that carry a tag. */
+  /** Returns the names of the agencies with a tag. */
   List<String> tagged(String tag) {
     return framework.agencies().values().stream()
         .filter(agency -> agency.tags().contains(tag))
@@ -125,12 +125,15 @@ record Naming(Framework framework) {
         .toList();
   }
 
-  /** Several owners, any one of whom will do. */
+  /** Joins the owners' names with "or". */
   static String anyOf(List<Owner> owners) {
     return Sentence.or(owners.stream().map(Owner::said).toList());
   }
 
-  /** What a quorum asks for, with whether those online count. */
+  /**
+   * Returns the sentence on whether online attendance counts, with a leading space; empty if it is
+   * not set.
+   */
   static String online(Quorum quorum) {
     return quorum
         .online()

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.candour.rule.Enforcement;
 import org.candour.rule.Rule;
 
-/** Rules that no part of the framework carries: most of them only inform. */
+/** Builds the chapter for rules that are not attached to any section. Most are informational. */
 final class OtherRules {
   static final String ID = "other-rules";
 

@@ -4,14 +4,14 @@ import java.util.Optional;
 import org.candour.criteria.Criterion;
 import org.candour.rule.Saying;
 
-/** The cases that something is for. */
+/** Describes the condition under which something applies. */
 record PlainCondition(Naming naming, Optional<Criterion> onlyWhen) {
-  /** As a sentence; the other words where it is for all cases. */
+  /** Returns the condition as a sentence, or {@code otherwise} if there is none. */
   Saying said(String otherwise) {
     return after("It is only for cases where").orElse(Saying.of(otherwise));
   }
 
-  /** Added to a line, with its limbs below. */
+  /** Appends the condition to a line, with its sub-conditions listed below. */
   Saying beside(String line) {
     return after(line + ", only where").orElse(Saying.of(line));
   }

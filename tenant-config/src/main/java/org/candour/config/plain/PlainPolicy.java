@@ -10,8 +10,8 @@ import org.candour.framework.Framework;
 import org.candour.rule.Rule;
 
 /**
- * A partnership's policy as the engine understands it, to be read and approved by people who know
- * the documents and not the language they are kept in.
+ * A partnership's policy in plain English, as the engine understands it. It is for approvers who
+ * know the source documents but not the framework language.
  */
 public record PlainPolicy(
     String partnership, int version, List<Glossary> glossaries, List<Chapter> chapters) {
@@ -20,7 +20,6 @@ public record PlainPolicy(
     chapters = List.copyOf(chapters);
   }
 
-  /** The whole of a framework in words. */
   public static PlainPolicy of(Framework framework) {
     Naming naming = new Naming(framework);
     List<Chapter> chapters = new ArrayList<>();
@@ -62,12 +61,12 @@ public record PlainPolicy(
         chapters.stream().filter(chapter -> chapter.all().findAny().isPresent()).toList());
   }
 
-  /** Every clause, in order. */
+  /** Returns every clause, in order. */
   public Stream<Clause> clauses() {
     return chapters.stream().flatMap(Chapter::all);
   }
 
-  /** What it says of a part of the document; where no sentence is of that alone, the nearest. */
+  /** Returns the sentences about a document path or, if it has none, about its nearest ancestor. */
   public List<String> saying(String path) {
     List<Statement> all = clauses().flatMap(clause -> clause.statements().stream()).toList();
     List<Statement> there = all.stream().filter(one -> within(path, one.at())).toList();
@@ -83,12 +82,12 @@ public record PlainPolicy(
         .toList();
   }
 
-  /** Whether one part of the document is another, or holds it. */
+  /** Returns whether {@code part} is {@code path} or lies under it. */
   static boolean within(String path, String part) {
     return path.equals(part) || part.startsWith(path + ".") || part.startsWith(path + "[");
   }
 
-  /** The rules that some part of the framework carries: something comes of them. */
+  /** Returns the rules that are attached to a section and so have an effect. */
   public Stream<Rule> carried() {
     return chapters.stream()
         .filter(chapter -> !chapter.id().equals(OtherRules.ID))
@@ -96,14 +95,17 @@ public record PlainPolicy(
         .flatMap(Clause::rules);
   }
 
-  /** Every rule that is said, each once, in order; also those that stand beside another. */
+  /** Returns every distinct rule in order, including additional rules. */
   public List<Rule> rules() {
     Map<String, Rule> rules = new LinkedHashMap<>();
     clauses().flatMap(Clause::rules).forEach(rule -> rules.putIfAbsent(rule.id().value(), rule));
     return List.copyOf(rules.values());
   }
 
-  /** The rules that rest on a reading of the document, for the partnership to confirm. */
+  /**
+   * Returns the rules that depend on an interpretation of the source document, which the
+   * partnership should confirm.
+   */
   public List<Rule> readings() {
     return rules().stream().filter(rule -> rule.assumed().isPresent()).toList();
   }

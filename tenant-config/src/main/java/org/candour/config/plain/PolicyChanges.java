@@ -13,18 +13,18 @@ import org.candour.rule.Rule;
 import org.candour.rule.Sentence;
 
 /**
- * What differs between two policies, sentence by sentence and chapter by chapter. One changed
- * quorum is one changed sentence.
+ * A sentence-level diff of two plain-English policies, grouped by chapter. One changed quorum, for
+ * example, gives one changed sentence.
  */
 public record PolicyChanges(List<Changed> all) {
   /**
-   * One sentence that is another, is new, or is gone.
+   * A sentence that was changed, added or removed.
    *
-   * @param chapters the ids of its chapter, or glossary; a rule has those of each part that it
-   *     stands behind
-   * @param title what they are called, with the type of review that they are of
-   * @param rule the rule that the newer of them rests on; empty where it rests on none
-   * @param at the part of the document that it is read from
+   * @param chapters the ids of its chapter or glossary; for a rule, those of every section that
+   *     carries it
+   * @param title their title, including the review type
+   * @param rule the rule of the newer sentence; empty if it has none
+   * @param at the document path that it comes from
    */
   public record Changed(
       List<String> chapters,
@@ -40,12 +40,12 @@ public record PolicyChanges(List<Changed> all) {
       is = List.copyOf(is);
     }
 
-    /** Whether another change, of another text, is of the same sentence. */
+    /** Returns whether a change from another diff concerns the same sentence. */
     public boolean isAboutTheSameAs(Changed other) {
       if (topic.equals(THE_RULE)) {
         return topic.equals(other.topic) && rule.equals(other.rule);
       }
-      // what a list of names has rests on no rule, and may have another name
+      // A glossary term has no rule and may have been renamed, so it is matched by path.
       return rule.equals(other.rule)
           && chapters.equals(other.chapters)
           && (rule.isEmpty() ? at.equals(other.at) : topic.equals(other.topic));
@@ -53,9 +53,10 @@ public record PolicyChanges(List<Changed> all) {
   }
 
   /**
-   * Where something is said.
+   * The location of a sentence.
    *
-   * @param part the type of review, the body or whatever else has sentences and chapters of its own
+   * @param part the enclosing review type, body or other item that has its own sentences and
+   *     chapters
    */
   private record Place(String chapter, String title, String part) {
     static Place of(Chapter chapter, Optional<Place> above) {
@@ -67,7 +68,7 @@ public record PolicyChanges(List<Changed> all) {
 
   private record Said(
       List<Place> places, String topic, String rule, String at, List<String> lines) {
-    /** A rule is the same wherever it stands. */
+    /** Compares topic and chapter. A rule is matched by id, whatever its chapter. */
     boolean isOfTheSame(Said other) {
       return topic.equals(other.topic)
           && (topic.equals(THE_RULE)
@@ -75,7 +76,7 @@ public record PolicyChanges(List<Changed> all) {
               : places.get(0).chapter.equals(other.places.get(0).chapter));
     }
 
-    /** Whether another is about the same thing, so that one took the place of the other. */
+    /** Returns whether the two are versions of the same sentence under the same rule. */
     boolean standsFor(Said other) {
       return isOfTheSame(other)
           && rule.equals(other.rule)
@@ -83,8 +84,8 @@ public record PolicyChanges(List<Changed> all) {
     }
 
     /**
-     * The same where a rule came, went, or took the place of another: a first quorum. Also what has
-     * another name in a list of names.
+     * A looser match by path, for a rule that was added, removed or replaced (such as a first
+     * quorum) and for a renamed glossary term.
      */
     boolean tookThePlaceOf(Said other) {
       return at.equals(other.at)
@@ -105,7 +106,7 @@ public record PolicyChanges(List<Changed> all) {
           Stream.concat(places.stream(), Stream.of(place)).toList(), topic, rule, at, lines);
     }
 
-    /** With what it is called before it. */
+    /** Returns the lines prefixed with the topic. */
     List<String> named() {
       return List.of(topic + ": " + Statement.inOne(lines));
     }
@@ -114,7 +115,9 @@ public record PolicyChanges(List<Changed> all) {
       return places.get(0).part;
     }
 
-    /** One part is named with its chapter; of several, the parts alone. */
+    /**
+     * Returns the chapter title if the sentence is in one part, otherwise the names of the parts.
+     */
     String title() {
       List<String> parts = places.stream().map(Place::part).distinct().toList();
       return parts.size() == 1 ? places.get(0).title : Sentence.and(parts);
@@ -123,17 +126,17 @@ public record PolicyChanges(List<Changed> all) {
 
   private static final String THE_RULE = "The rule";
 
-  /** How many lines a list may have to be told whole. */
+  /** The longest list that is always shown in full. */
   private static final int FEW = 6;
 
-  /** What every version has of its own. */
+  /** Keys that differ in every version and are left out of the diff. */
   private static final Set<String> OF_EACH = Set.of("version", "in force from", "changes");
 
   public PolicyChanges {
     all = List.copyOf(all);
   }
 
-  /** From one to the other, part by part in the order of the newer; what is gone comes last. */
+  /** Diffs two policies, part by part in the order of the newer one. Removals come last. */
   public static PolicyChanges between(PlainPolicy was, PlainPolicy is) {
     List<Said> before = said(was);
     List<Said> now = said(is);
@@ -188,7 +191,10 @@ public record PolicyChanges(List<Changed> all) {
         : of(now, told(was, is), told(is, was));
   }
 
-  /** What a rule says, and of the lines beside that those that differ: each is true by itself. */
+  /**
+   * Returns a rule's text and only those of its other lines that differ, since each can be read
+   * alone.
+   */
   private static List<String> different(List<String> some, List<String> others) {
     return Stream.concat(
             some.stream().limit(1), some.stream().skip(1).filter(line -> !others.contains(line)))
@@ -196,8 +202,9 @@ public record PolicyChanges(List<Changed> all) {
   }
 
   /**
-   * A sentence beside another. The lines of a list mean nothing without their order and those
-   * around them: so it is told whole, or where it is long, what both have is counted in its place.
+   * Returns a sentence for display beside its other version. List items need their order and
+   * context, so a short or reordered list is shown in full; in a long one, runs of unchanged items
+   * become a count.
    */
   private static List<String> told(List<String> some, List<String> others) {
     List<String> list = some.subList(1, some.size());
@@ -264,9 +271,10 @@ public record PolicyChanges(List<Changed> all) {
   }
 
   /**
-   * A rule is told where it stands first, and names every part that it stands behind.
+   * Flattens a chapter. A rule is emitted at its first occurrence and records every part that
+   * carries it.
    *
-   * @param rules where each was told
+   * @param rules the index in {@code all} of each rule emitted so far
    */
   private static void said(
       Chapter chapter, Optional<Place> above, Map<String, Integer> rules, List<Said> all) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.candour.body.Post;
 import org.candour.rule.Rule;
 
-/** The posts that have rules of their own. */
+/** Builds the chapter on posts that have their own rules. */
 record PostChapter(Naming naming) {
   Chapter chapter() {
     Clauses clauses = new Clauses(naming, "posts");

@@ -15,9 +15,9 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
 /**
- * The questions put at one point, gathered by the rule that makes them compulsory.
+ * Describes the questions asked at one point, grouped by the rule that makes them required.
  *
- * @param options the options of the step that questions may belong to
+ * @param options the step's options, to which a question may be limited
  */
 record Questions(Naming naming, List<Ask> asks, List<Option> options) {
   private static final String TOPIC = "What is asked";
@@ -66,7 +66,7 @@ record Questions(Naming naming, List<Ask> asks, List<Option> options) {
             .toList());
   }
 
-  /** A question and what it takes. */
+  /** Returns a question's label with its answer type. */
   static String asked(Field field) {
     return field.label()
         + " ("

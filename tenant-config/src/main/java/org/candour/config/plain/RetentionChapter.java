@@ -6,7 +6,7 @@ import org.candour.pathway.Retention;
 import org.candour.pathway.Retention.KeptFor;
 import org.candour.rule.Sentence;
 
-/** How long each kind of record is kept, and of which kinds nothing is said. */
+/** Builds the chapter on retention periods, and reports which kinds of record have none. */
 record RetentionChapter(Naming naming) {
   static final String AT = "retention";
   static final String TITLE = "How long records are kept";
@@ -67,7 +67,10 @@ record RetentionChapter(Naming naming) {
     return Naming.quoted(naming.review(id));
   }
 
-  /** What is not set rests on no rule, so it is said among the settings. */
+  /**
+   * Summarises the periods that are not set. They have no rule, so this appears in the glossary
+   * instead of the chapter.
+   */
   String notSet() {
     if (retention().equals(Retention.notSet())) {
       return "Not set by this framework";

@@ -10,7 +10,9 @@ import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 import org.candour.time.Civil;
 
-/** A type of review: when it applies, its tests, who may refer, and its steps. */
+/**
+ * Builds the chapter for a review type: when it applies, its tests, who may refer, and its steps.
+ */
 record ReviewChapter(Naming naming, ReviewType type) {
   Chapter chapter() {
     List<Chapter> below = new ArrayList<>();
@@ -91,7 +93,10 @@ record ReviewChapter(Naming naming, ReviewType type) {
         test.criterion().saying(naming.facts()).after(bears(test.strength()) + " It is met when"));
   }
 
-  /** The engine says how each limb stands; people decide. */
+  /**
+   * Describes a test's strength. The engine only evaluates the sub-conditions; people make the
+   * decision.
+   */
   private static String bears(CriteriaTest.Strength strength) {
     return switch (strength) {
       case MUST_MEET -> "This has to be met.";

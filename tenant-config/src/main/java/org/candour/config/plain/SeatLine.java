@@ -8,9 +8,12 @@ import org.candour.body.Seat;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** One seat of a body: who may fill it, when it exists, and what is unusual about it. */
+/**
+ * Describes one seat of a body: who may fill it, when it exists and how it differs from the
+ * default.
+ */
 record SeatLine(Naming naming, Seat seat) {
-  /** What goes for a seat of which nothing else is said. */
+  /** The description of a seat's default properties. */
   static final String USUAL =
       "has one place, takes no deputy, counts towards a quorum and has a vote";
 

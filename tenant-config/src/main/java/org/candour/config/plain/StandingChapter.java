@@ -10,7 +10,10 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 import org.candour.time.Civil;
 
-/** What is owed outside any one review, and what is put together in one. */
+/**
+ * Builds the chapters that belong to no single review: standing duties, reminders, papers and
+ * access.
+ */
 record StandingChapter(Naming naming) {
 
   Chapter duties() {
@@ -48,7 +51,10 @@ record StandingChapter(Naming naming) {
         "duties", "What comes round outside a review", clauses.at(), clauses.all(), List.of());
   }
 
-  /** From which day something is counted, where it is not the day the framework takes effect. */
+  /**
+   * Returns the phrase for an explicit start date; empty if counting starts on the framework's
+   * effective date.
+   */
   static String since(Optional<java.time.LocalDate> day) {
     return day.map(its -> ", counted from " + Civil.words(its)).orElse("");
   }
@@ -59,7 +65,7 @@ record StandingChapter(Naming naming) {
     return new Chapter("reminders", "Reminders", clauses.at(), clauses.all(), List.of());
   }
 
-  /** Nothing where the policy sets none. */
+  /** Adds the reminder schedule, if the policy sets one. */
   static void reminders(String who, ReminderLadder ladder, Clauses clauses) {
     ladder
         .rule()

@@ -7,27 +7,27 @@ import org.candour.rule.Saying;
 /**
  * One sentence about the policy.
  *
- * @param topic what it is about, in a word or two: "Who sits"
- * @param says the sentence, or the beginning that the list completes
- * @param silent whether it says that the framework sets nothing
- * @param at the part of the document that it is read from, or where it would stand
+ * @param topic a short heading, such as "Who sits"
+ * @param says the sentence, or the lead-in to its list
+ * @param silent whether it states that the framework sets nothing
+ * @param at the document path that it comes from, or where the missing setting would go
  */
 public record Statement(String topic, String says, List<Saying> parts, boolean silent, String at) {
   public Statement {
     parts = List.copyOf(parts);
   }
 
-  /** Whether another says the same, wherever it is from. */
+  /** Returns whether the two have the same content, ignoring their paths. */
   boolean says(Statement other) {
     return topic.equals(other.topic) && says.equals(other.says) && parts.equals(other.parts);
   }
 
-  /** Its beginning, then each part of its list in one line. */
+  /** Returns the lead-in followed by one line for each list item. */
   public Stream<String> lines() {
     return Stream.concat(Stream.of(says), parts.stream().map(Saying::line));
   }
 
-  /** A beginning and the lines of its list, one behind the other. */
+  /** Joins a lead-in and its list items into one line. */
   public static String inOne(List<String> lines) {
     String list = String.join("; ", lines.subList(1, lines.size()));
     return list.isEmpty() ? lines.get(0) : lines.get(0) + " " + list;

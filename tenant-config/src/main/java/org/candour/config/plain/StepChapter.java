@@ -15,7 +15,7 @@ import org.candour.rule.Rule;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** One step: who must do what, what it comes after, by when, and what can come of it. */
+/** Builds the chapter for one step: its owner, prerequisites, deadlines and outcomes. */
 final class StepChapter {
   private final Naming naming;
   private final ReviewType type;
@@ -63,7 +63,8 @@ final class StepChapter {
   }
 
   /**
-   * What sets it apart from the other steps: that it outlasts the review, and what it must not see.
+   * Describes special conditions: applying after closure, separation of duties, required reasons
+   * and hidden steps.
    */
   private void apart() {
     if (step.guard().evenWhenClosed()) {

@@ -11,9 +11,9 @@ import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
 /**
- * The time limits of a step, each on its own rule, with who may extend it.
+ * Describes a step's time limits, each under its own rule, and who may extend them.
  *
- * @param called what a step is called, by its id
+ * @param called maps a step id to its display name
  */
 record StepLimits(Naming naming, Step step, UnaryOperator<String> called) {
   private static final String TOPIC = "By when";
@@ -74,7 +74,7 @@ record StepLimits(Naming naming, Step step, UnaryOperator<String> called) {
     return Sentence.start(Naming.anyOf(by));
   }
 
-  /** A limit at the level of a refusal still refuses nobody who comes late. */
+  /** Explains that lateness is flagged and never refused, even if the rule's level is "refuse". */
   private static void late(Clauses clauses, TimeLimit limit) {
     if (limit.rule().level() == Enforcement.REFUSE && due(limit)) {
       clauses.say(
@@ -88,7 +88,10 @@ record StepLimits(Naming naming, Step step, UnaryOperator<String> called) {
     return limit.shape().lastDay() && !limit.target();
   }
 
-  /** Only what makes a thing late can be extended; of the rest nothing needs to be said. */
+  /**
+   * States that a deadline cannot be extended. Other kinds of limit are never extendable, so they
+   * need no statement.
+   */
   private static void none(Clauses clauses, TimeLimit limit) {
     if (due(limit)) {
       clauses.say(limit.rule(), TOPIC, "Nobody may extend it.");

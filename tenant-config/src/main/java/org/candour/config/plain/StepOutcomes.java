@@ -13,11 +13,11 @@ import org.candour.pathway.Step;
 import org.candour.rule.Saying;
 import org.candour.rule.Sentence;
 
-/** What can come of a step, and what follows: its answers, silence, disagreement. */
+/** Describes a step's outcomes and their effects, including silence and disagreement. */
 record StepOutcomes(Naming naming, ReviewType type, Step step, Clauses clauses) {
   private static final String OUTCOMES = "What can come of it";
 
-  /** What a step can come to. */
+  /** Returns a step's options, outcomes or answers. */
   static List<Option> of(Step step) {
     if (step instanceof Step.Decision decision) {
       return decision.options().stream().map(o -> new Option(o.id(), o.label())).toList();
@@ -155,7 +155,7 @@ record StepOutcomes(Naming naming, ReviewType type, Step step, Clauses clauses) 
     return options.isEmpty() ? "" : "; it may not be decided again as " + Sentence.or(options);
   }
 
-  /** What follows for the review, beside the steps that come after. */
+  /** Describes the steps that an outcome reopens and whether it closes the review. */
   private String sequel(Sequel sequel) {
     String again =
         Sentence.and(

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.candour.config.defect.Defect;
 
 /**
- * A policy while something in it cannot be read. What the engine would make of such a part is no
- * rule of the partnership, so no sentence says it.
+ * Replaces the sentences about invalid sections with a placeholder. The parser's fallback values
+ * are not the partnership's rules, so they must not be described.
  */
 public final class Unsaid {
-  /** What stands in the place of a sentence. */
+  /** The placeholder text. */
   public static final String SAYS =
       "Something is wrong here, so nothing holds yet. The checks of the draft say what.";
 
@@ -35,7 +35,7 @@ public final class Unsaid {
     }
   }
 
-  /** The policy without what is said of parts that have one of these defects. */
+  /** Returns the policy with the sections that have these errors masked. */
   public static PlainPolicy of(PlainPolicy policy, List<Defect> defects) {
     Unsaid unsaid = new Unsaid(defects.stream().map(Unsaid::path).distinct().toList(), policy);
     return new PlainPolicy(
@@ -45,7 +45,7 @@ public final class Unsaid {
         unsaid.in(policy.chapters()));
   }
 
-  /** What is missing stands nowhere: its place is where it would be. */
+  /** Returns an error's path. For a missing key, this is the path it would have. */
   private static String path(Defect defect) {
     String at = defect.place().path();
     return switch (defect.kind()) {

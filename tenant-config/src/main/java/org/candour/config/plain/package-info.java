@@ -1,7 +1,7 @@
 /**
- * A framework in plain words: what the engine understands of it, sentence by sentence, each with
- * the rule it rests on. Imports the platform core only. Names come from the framework; every closed
- * family says itself, so that the compiler asks for the words of a new kind of rule.
+ * Renders a framework in plain English, as the engine understands it, with the rule behind each
+ * sentence. Depends only on the platform core. Names come from the framework, and each sealed type
+ * describes itself, so the compiler requires wording for any new kind of rule.
  */
 @NullMarked
 package org.candour.config.plain;

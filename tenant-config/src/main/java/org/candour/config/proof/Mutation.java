@@ -5,12 +5,12 @@ import java.util.function.Supplier;
 import org.candour.config.tree.Node;
 
 /**
- * A framework bent in one place.
+ * A framework mutated in one place.
  *
- * @param path where
- * @param what how, in words
- * @param rule the rule that the place belongs to, if it belongs to one
- * @param bent the whole document, put together when it is asked for: there are thousands of places
+ * @param path the document path of the change
+ * @param what a description of the change
+ * @param rule the rule that governs that path, if any
+ * @param bent builds the mutated document lazily, because there are thousands of mutations
  */
 record Mutation(String path, String what, Optional<String> rule, Supplier<Node.Keys> bent) {
   Node.Keys root() {

@@ -10,8 +10,8 @@ import org.candour.config.tree.Tree;
 import org.candour.framework.Framework;
 
 /**
- * Reads a bent document. What names something that was taken out is taken out with it, so that the
- * rest of the framework still says what it said. Checks of meaning are left aside.
+ * Parses a mutated document, without semantic checks. References to a removed item are removed with
+ * it, so that the rest of the framework keeps its meaning.
  */
 final class MutationReader {
   private static final int TRIES = 40;
@@ -38,7 +38,7 @@ final class MutationReader {
 
   private MutationReader() {}
 
-  /** The framework, or none where too much hangs on what was taken out. */
+  /** Returns the framework; empty if too much depends on what was removed. */
   static Optional<Framework> read(Node.Keys bent) {
     Node.Keys root = bent;
     for (int i = 0; i < TRIES; i++) {
@@ -66,7 +66,7 @@ final class MutationReader {
     return node.place().path().equals(path) ? Optional.empty() : Optional.of(node);
   }
 
-  /** What goes with a reference that leads nowhere: the smallest part that means nothing then. */
+  /** Removes the smallest node that an unresolved reference makes meaningless. */
   private static Optional<Node> without(Node node, String path) {
     String its = node.place().path();
     String above = path.replaceAll("(\\.[^.\\[]+|\\[\\d+\\])$", "");

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.candour.config.tree.Node;
 
 /**
- * Every way in which a framework is bent on purpose, one place at a time: a limit that is one day
- * off, a wider quorum, a criterion or a rung less, a question nobody has to answer. Each should be
- * noticed by an example.
+ * Generates the single-point mutations of a framework, such as a limit off by one day, a weaker
+ * quorum, a missing criterion or escalation level, or a required question made optional. An example
+ * should detect each one.
  */
 final class Mutations {
   private static final Pattern NUMBER = Pattern.compile("(?<![\\d.])(\\d{1,4})(?![\\d.])");
@@ -35,7 +35,7 @@ final class Mutations {
           "working days before",
           "working days after");
 
-  /** Lists and sets of keys of which one part is left out at a time. */
+  /** Lists and maps from which one member is removed at a time. */
   private static final Set<String> THINNED =
       Set.of(
           "all of",
@@ -107,7 +107,7 @@ final class Mutations {
           "the rest stands",
           "of the agency that owes it");
 
-  /** What makes a post more than a name. */
+  /** The keys that give a post behaviour beyond its name. */
   private static final Set<String> OF_A_POST = Set.of("is", "agency", "in every agency");
 
   private static final Set<String> YES_OR_NO =
@@ -148,7 +148,7 @@ final class Mutations {
     this.root = root;
   }
 
-  /** All of them, in the order of the document. */
+  /** Returns all mutations, in document order. */
   static List<Mutation> of(Node.Keys root) {
     Mutations bends = new Mutations(root);
     root.entries()
@@ -239,7 +239,7 @@ final class Mutations {
     }
   }
 
-  /** Rungs, or those who may sit on one, of which the second comes first. */
+  /** Swaps the first two escalation levels, or the first two alternatives on a level. */
   private void swapped(Node value, Optional<String> rule) {
     if (value instanceof Node.Items items
         && items.items().size() > 1
@@ -261,7 +261,7 @@ final class Mutations {
     }
   }
 
-  /** A step that asks only that another was done, whatever it came to. */
+  /** Relaxes a prerequisite to accept any outcome. */
   private void widened(Node value, Optional<String> rule) {
     List<Node> items = value instanceof Node.Items list ? list.items() : List.of(value);
     for (Node item : items) {
@@ -272,7 +272,7 @@ final class Mutations {
     }
   }
 
-  /** A question that nobody has to answer. */
+  /** Makes a required question optional. */
   private void question(Node.Keys keys, Optional<String> rule) {
     if (keys.place().path().matches(".*\\.asks\\.[^.]+") && keys.at("rule").isPresent()) {
       put(

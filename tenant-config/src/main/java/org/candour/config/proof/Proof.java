@@ -18,8 +18,8 @@ import org.candour.framework.Framework;
 import org.candour.time.WorkingCalendar;
 
 /**
- * What a framework's examples prove of it: a rule is carried when taking it out turns an example
- * red that speaks for it, and a bent framework is noticed when any example turns red.
+ * Measures how well a framework's examples test it. A rule is covered if removing it makes one of
+ * its examples fail. A mutation is detected if any example fails.
  */
 public final class Proof {
   private final Node.Keys document;
@@ -29,9 +29,9 @@ public final class Proof {
   private final List<Result> failing;
 
   /**
-   * The proof of one framework.
+   * Runs the examples once, to establish the baseline.
    *
-   * @param document its document as a tree
+   * @param document the framework's document tree
    */
   public Proof(
       Node.Keys document, Framework framework, Examples examples, WorkingCalendar calendar) {
@@ -46,24 +46,24 @@ public final class Proof {
             .toList();
   }
 
-  /** How it stands with one rule. */
+  /** The coverage of one rule. */
   public enum Carried {
-    /** Taking it out turns an example red that speaks for it. */
+    /** Removing the rule makes one of its examples fail. */
     YES,
-    /** It is stated, and an example speaks for it, but none turns red without it. */
+    /** The rule has examples, but none fails without it. */
     NOT_NOTICED,
-    /** It is stated, and no example speaks for it. */
+    /** The rule is defined but has no example. */
     NO_EXAMPLE,
-    /** It is not stated. */
+    /** The framework does not define the rule. */
     NOT_STATED
   }
 
-  /** The examples that do not hold as the framework stands. */
+  /** Returns the examples that fail on the unmodified framework. */
   public List<Result> failing() {
     return failing;
   }
 
-  /** How it stands with each of these rules. */
+  /** Returns the coverage of each rule. */
   public Map<String, Carried> carried(Set<String> rules) {
     Map<String, Carried> all = new TreeMap<>();
     rules.parallelStream()
@@ -90,27 +90,27 @@ public final class Proof {
   }
 
   /**
-   * What came of bending.
+   * The result of mutation testing.
    *
-   * @param tried the bent frameworks that could be read
-   * @param unread those that the reader refused: what is bent there cannot be published
-   * @param unnoticed those that no example noticed, in words
+   * @param tried the number of mutants that parsed
+   * @param unread the number that the parser rejected, which could never be published
+   * @param unnoticed descriptions of the mutants that no example detected
    */
   public record Bent(int tried, int unread, List<String> unnoticed) {
-    /** The share that was noticed, in hundredths. */
+    /** Returns the percentage of mutants detected. */
     public int noticed() {
       return tried == 0 ? 100 : (tried - unnoticed.size()) * 100 / tried;
     }
   }
 
   /**
-   * Bends the framework in every place, or in a sample of them.
+   * Runs mutation testing on all mutations, or on a random sample.
    *
-   * @param sample how many places at the most
+   * @param sample the maximum number of mutations
    */
   public Bent bent(int sample, long seed) {
     List<Mutation> bends = new ArrayList<>(Mutations.of(document));
-    // no example plays what is mailed, or the years after a case
+    // Examples cannot test reminder emails or retention periods.
     bends.removeIf(bend -> bend.path().contains("reminders") || bend.path().contains("retention"));
     Collections.shuffle(bends, new Random(seed));
     List<Mutation> some = bends.stream().limit(sample).toList();
@@ -121,14 +121,17 @@ public final class Proof {
     return new Bent(tried, came.size() - tried, unnoticed);
   }
 
-  /** Empty when it cannot be read; empty words when it is noticed. */
+  /**
+   * Returns the description of a surviving mutant, an empty string if it is detected, or empty if
+   * it does not parse.
+   */
   private Optional<String> unnoticed(Mutation bend) {
     return MutationReader.read(bend.root())
         .map(bent -> examples.by(bent, calendar))
         .map(play -> inOrder(bend).stream().anyMatch(e -> red(e, play)) ? "" : bend.words());
   }
 
-  /** The examples that speak for the bent rule come first: most bends are noticed by those. */
+  /** Puts the mutated rule's own examples first, because they detect most mutations. */
   private List<Example> inOrder(Mutation bend) {
     return examples.all().stream()
         .sorted(
@@ -137,7 +140,7 @@ public final class Proof {
         .toList();
   }
 
-  /** An example that does not hold anyhow notices nothing. */
+  /** Returns whether the example detects the mutant. One that already fails does not count. */
   private boolean red(Example example, ExamplePlay bent) {
     return failing.stream().noneMatch(result -> result.id().equals(example.id()))
         && !bent.result(example).holds();

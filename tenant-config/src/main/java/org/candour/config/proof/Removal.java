@@ -9,8 +9,8 @@ import java.util.Set;
 import org.candour.config.tree.Node;
 
 /**
- * A framework without one of its rules. What carries the rule is taken out: a step, a limit, a
- * question, a test, a seat. What must be said is said to be not set. What stays keeps its meaning.
+ * Removes one rule from a framework, together with the step, limit, question, test or seat that
+ * carries it. Required keys become "not set", and everything else keeps its meaning.
  */
 final class Removal {
   private static final Set<String> STATING =
@@ -25,7 +25,6 @@ final class Removal {
     this.rule = rule;
   }
 
-  /** The framework without this rule. */
   static Node.Keys of(Node.Keys root, String rule) {
     return new Removal(root, rule).removed();
   }
@@ -80,20 +79,20 @@ final class Removal {
         : Optional.empty();
   }
 
-  /** It stays, since others name it, but rests on a rule that only informs. */
+  /** Keeps a section that others refer to, but attaches it to an informational placeholder rule. */
   private static Node.Keys unruled(Node.Keys keys) {
     Node.Keys bare = Trees.without(keys, STATING.toArray(String[]::new));
     bare = Trees.without(bare, "also carries");
     return Trees.with(bare, "rule", Trees.said(keys, NOTHING));
   }
 
-  /** The id of the rule that stands where one was taken out. */
+  /** The id of the placeholder rule. */
   static final String NOTHING = "NOTHING";
 
   /**
-   * The bent document with every rule that the original stated, so that one which was stated in a
-   * part that went can still be named in another. What the bent document itself says of a rule goes
-   * first: a bent level stays bent.
+   * Copies every rule definition to the top-level {@code rules}, so that references still resolve
+   * if the defining section was removed. The mutated document's definitions take precedence, so
+   * that a mutated level is preserved.
    */
   static Node.Keys hoisted(Node.Keys bent, Node.Keys original, Optional<String> without) {
     Map<String, Node> rules = new LinkedHashMap<>();

@@ -7,48 +7,51 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The register of every rule that the partnerships' documents state: {@code register/rules.csv},
- * one a line. What is carried and what is missing is counted against it.
+ * The register of every rule in the partnerships' source documents, read from {@code
+ * register/rules.csv}. Rule coverage is measured against it.
  */
 public final class RuleRegister {
   private RuleRegister() {}
 
-  /** What sort of rule: whether the system has to keep it, work it out, or hold a place for it. */
+  /** What the system has to do about a rule. */
   public enum Kind {
-    /** The system refuses or blocks. */
+    /** The system refuses or blocks a breach. */
     ENFORCE,
-    /** The system works it out. */
+    /** The system calculates it. */
     DERIVE,
-    /** It reminds or opens a task. */
+    /** The system sends a reminder or opens a task. */
     PROMPT,
-    /** There is a place to record it. */
+    /** The system provides a place to record it. */
     RECORD,
-    /** Text for the reader. */
+    /** Informational text only. */
     INFORM
   }
 
   /**
-   * One rule of the register.
+   * One rule in the register.
    *
    * @param partnership the id of the partnership whose framework states it
-   * @param topic the letter of its topic, from A (bodies) to U (the framework itself)
+   * @param topic the topic letter, from A (bodies) to U (the framework itself)
    */
   public record Row(String id, String partnership, String topic, Kind kind, String says) {
-    /** All but meetings, audits, what belongs to no case, and the framework itself. */
+    /** Every topic except meetings, audits, matters outside a case and the framework itself. */
     private static final String TOPICS = "ABCEFGHIJKLMNOP";
 
-    /** Whether a framework has to carry it: what is enforced or worked out. */
+    /**
+     * Returns whether a framework must implement the rule: it is enforced or calculated, and its
+     * topic is in scope.
+     */
     public boolean required() {
       return TOPICS.contains(topic) && (kind == Kind.ENFORCE || kind == Kind.DERIVE);
     }
   }
 
-  /** All of them, in order. */
+  /** Returns all rows, in file order. */
   public static List<Row> rows() {
     return text().lines().skip(1).filter(line -> !line.isBlank()).map(RuleRegister::row).toList();
   }
 
-  /** Five columns, of which only the last may hold commas. */
+  /** Parses five columns, of which only the last may contain commas. */
   private static Row row(String line) {
     String[] cells = line.split(",", 5);
     return new Row(cells[0], cells[1], cells[2], Kind.valueOf(cells[3]), cells[4]);

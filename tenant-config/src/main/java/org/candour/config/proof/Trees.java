@@ -10,16 +10,16 @@ import java.util.function.UnaryOperator;
 import org.candour.config.defect.Place;
 import org.candour.config.tree.Node;
 
-/** Changes a document's tree. A tree is never altered: what is given is another. */
+/** Transformations of a document tree. Trees are immutable, so each returns a new one. */
 final class Trees {
   private Trees() {}
 
-  /** The tree with one node put in place of another, or taken out. */
+  /** Replaces one node, or removes it if {@code other} is empty. */
   static Node.Keys put(Node.Keys root, Node old, Optional<Node> other) {
     return (Node.Keys) change(root, node -> node == old ? other : Optional.of(node)).orElse(root);
   }
 
-  /** The tree with every node changed; a node that becomes nothing goes, with its key. */
+  /** Transforms the nodes top-down. A node mapped to empty is removed with its key. */
   static Optional<Node> change(Node node, java.util.function.Function<Node, Optional<Node>> how) {
     Optional<Node> changed = how.apply(node);
     if (changed.isEmpty() || changed.get() != node) {
@@ -42,7 +42,6 @@ final class Trees {
     return Optional.of(node);
   }
 
-  /** The keys without these. */
   static Node.Keys without(Node.Keys keys, String... gone) {
     return with(
         keys,
@@ -54,7 +53,7 @@ final class Trees {
         });
   }
 
-  /** The keys with one more, or another value of one. */
+  /** Returns the mapping with a key added or replaced. */
   static Node.Keys with(Node.Keys keys, String key, Node value) {
     return with(
         keys,
@@ -68,12 +67,12 @@ final class Trees {
     return new Node.Keys(keys.place(), how.apply(new LinkedHashMap<>(keys.entries())));
   }
 
-  /** The text of a key, if it has one. */
+  /** Returns the text under a key, if there is one. */
   static Optional<String> text(Node.Keys keys, String key) {
     return keys.at(key).filter(Node.Text.class::isInstance).map(node -> ((Node.Text) node).text());
   }
 
-  /** The texts of a list; one text stands for a list of one. */
+  /** Returns the texts of a list. A single text counts as a one-item list. */
   static List<String> texts(Node.Keys keys, String key) {
     List<String> all = new ArrayList<>();
     Node node = keys.at(key).orElse(keys);
@@ -86,12 +85,12 @@ final class Trees {
     return all;
   }
 
-  /** A text where another stood. */
+  /** Creates a text node at another node's location. */
   static Node.Text said(Node where, String text) {
     return new Node.Text(where.place(), text);
   }
 
-  /** Every set of keys with the one that holds it, outermost first. */
+  /** Visits every mapping with its ancestors, outermost first. */
   static void each(Node node, List<Node.Keys> above, BiConsumer<Node.Keys, List<Node.Keys>> what) {
     if (node instanceof Node.Items items) {
       items.items().forEach(item -> each(item, above, what));

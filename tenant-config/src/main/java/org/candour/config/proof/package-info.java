@@ -1,7 +1,7 @@
 /**
- * What counts as carried: which rules of the register a framework carries, shown by taking each out
- * and seeing an example turn red, and how many bent frameworks the examples notice. Imports the
- * readers and the examples.
+ * Rule coverage and mutation testing for frameworks. A rule in the register counts as covered if
+ * removing it makes an example fail, and the mutation score is the share of mutated frameworks that
+ * the examples detect. Depends on the framework parsers and the examples.
  */
 @NullMarked
 package org.candour.config.proof;

@@ -28,36 +28,40 @@ import org.candour.framework.Framework;
 import org.candour.rule.Reason;
 
 /**
- * Reads policies that are still being written: a draft may have defects and still has sentences.
+ * Compares, validates and prepares the text of draft policies. A draft with errors can still be
+ * rendered as sentences.
  */
 public final class DraftPolicies {
-  /** Examples tell of March 2026 and later, unless they say another day. */
+  /** A date before the examples start, which by default is March 2026. */
   private static final LocalDate BEFORE_EXAMPLES = LocalDate.of(2026, 1, 1);
 
-  /** How many changes a summary tells. */
+  /** The maximum number of changes in a summary. */
   private static final int FEW = 6;
 
-  /** What the service writes into a text when it is sent for approval. */
+  /** The keys that the service writes into a policy when it is submitted for approval. */
   private static final List<String> WRITTEN = List.of("version", "in force from", "changes");
 
   private DraftPolicies() {}
 
-  /** What one text says otherwise than another; nothing where one of them cannot be said. */
+  /** Returns the sentences that differ between two texts; empty if either cannot be rendered. */
   public static List<ChangedSentence> between(String was, String is) {
     return changes(was, is).stream().map(DraftPolicies::sentence).toList();
   }
 
-  /** What a text changes in its base and a later one has otherwise again. */
+  /** Returns the changes from {@code base} to {@code text} that {@code later} changes again. */
   static List<ChangedSentence> undone(String base, String text, String later) {
     return both(changes(base, text), changes(text, later));
   }
 
-  /** What a text changes in its base and a later one has otherwise than the base too. */
+  /**
+   * Returns the changes from {@code base} to {@code text} where {@code later} also differs from
+   * {@code base}.
+   */
   static List<ChangedSentence> kept(String base, String text, String later) {
     return both(changes(base, text), changes(base, later));
   }
 
-  /** Those of the second that are about a sentence of the first. */
+  /** Returns the changes in {@code others} that concern a sentence also changed in {@code some}. */
   private static List<ChangedSentence> both(
       List<PolicyChanges.Changed> some, List<PolicyChanges.Changed> others) {
     return others.stream()
@@ -81,7 +85,7 @@ public final class DraftPolicies {
     return new ChangedSentence(one.title(), words(one, one.was()), words(one, one.is()));
   }
 
-  /** Its topic, its beginning, and the lines of its list that are meant. */
+  /** Formats a sentence with its topic and the relevant list items. */
   private static String words(PolicyChanges.Changed one, List<String> lines) {
     return lines.isEmpty()
         ? ""
@@ -89,9 +93,10 @@ public final class DraftPolicies {
   }
 
   /**
-   * Why a text cannot be published: its defects, else what is wrong with its examples.
+   * Returns the reasons why a policy cannot be published: its validation errors or, if there are
+   * none, the problems in its examples.
    *
-   * @param before the text that it changes, which has the names of what is gone
+   * @param before the previous text, which supplies the names of removed items
    */
   static List<Reason> against(PolicyText policy, String before, Posted posted, LocalDate since) {
     PlainChecks plain = PlainChecks.of(policy.text(), before);
@@ -107,12 +112,12 @@ public final class DraftPolicies {
         .toList();
   }
 
-  /** A draft as if it had held since a day, and always since before the examples begin. */
+  /** Backdates a draft to {@code since}, or to before the examples start if that is earlier. */
   public static Framework held(Framework draft, LocalDate since) {
     return draft.as(draft.version(), since.isAfter(BEFORE_EXAMPLES) ? BEFORE_EXAMPLES : since);
   }
 
-  /** What is wrong with a text alone, without its examples. */
+  /** Returns the validation errors of a text, ignoring its separate examples. */
   static List<Reason> defects(String text, Posted posted) {
     ReadFramework read = new FrameworkReader().read(bytes(text), posted);
     return read.framework().isPresent()
@@ -120,7 +125,10 @@ public final class DraftPolicies {
         : defects(read.defects(), text, PlainChecks.of(text), "");
   }
 
-  /** Each with the part that it is in; a text that cannot be read has lines only. */
+  /**
+   * Converts errors to reasons, each prefixed with its section, or with its line number if the YAML
+   * does not parse.
+   */
   private static List<Reason> defects(
       List<Defect> defects, String yaml, PlainChecks plain, String of) {
     Optional<Manuscript> text = Manuscript.of(yaml);
@@ -148,7 +156,7 @@ public final class DraftPolicies {
         .toMend("Change the policy, or say in the example what you want now.");
   }
 
-  /** The text as it is published: with its number, its day and what has changed. */
+  /** Returns the text for publication, with its version, effective date and summary of changes. */
   static String released(String text, int version, LocalDate from, String summary) {
     Map<String, String> set = new LinkedHashMap<>();
     set.put("version", Integer.toString(version));
@@ -166,7 +174,7 @@ public final class DraftPolicies {
     return released;
   }
 
-  /** The same with what was written then as it is in another text. */
+  /** Resets the version, effective date and summary to their values in {@code base}. */
   static String unsent(String text, String base) {
     Optional<Layout> as = Layout.of(base);
     String unsent = text;
@@ -189,7 +197,7 @@ public final class DraftPolicies {
     return unsent;
   }
 
-  /** What has changed in a few sentences, for whoever sends it to write it better. */
+  /** Drafts a short summary of the changes, for the submitter to improve. */
   public static String summary(List<ChangedSentence> changes) {
     List<String> lines = new ArrayList<>();
     changes.stream().limit(FEW).map(DraftPolicies::line).forEach(lines::add);

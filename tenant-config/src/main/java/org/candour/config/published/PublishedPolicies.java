@@ -42,7 +42,10 @@ import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 import org.candour.time.WorkingCalendar;
 
-/** What partnerships have published, read for casework. */
+/**
+ * Implements {@link PolicyTexts} for the application layer, using the YAML framework parser and the
+ * bundled policies.
+ */
 @ApplicationScoped
 public class PublishedPolicies implements PolicyTexts {
   private static final LocalDate ANY = LocalDate.EPOCH;
@@ -118,7 +121,7 @@ public class PublishedPolicies implements PolicyTexts {
                 id -> id, PublishedPolicies::regionName, (one, same) -> one, TreeMap::new));
   }
 
-  /** Such as “England and Wales” for {@code england-and-wales}. */
+  /** Returns a region's display name, such as "England and Wales" for {@code england-and-wales}. */
   private static String regionName(String id) {
     return Stream.of(id.split("-", -1))
         .map(
@@ -132,7 +135,7 @@ public class PublishedPolicies implements PolicyTexts {
   @Override
   public Merged merge(String base, String newest, String mine) {
     if (mine.equals(newest)) {
-      return new Merged(newest, List.of()); // such as examples, which most changes leave alone
+      return new Merged(newest, List.of()); // Common for examples, which most changes do not touch.
     }
     Merge merge = Merge.of(base, newest, clean(mine));
     String text = merge.text();
@@ -198,8 +201,9 @@ public class PublishedPolicies implements PolicyTexts {
   }
 
   /**
-   * What could be meant otherwise stays as it was typed, and is asked about until it is mended.
-   * Lines that a mail program has broken are kept whole: nobody wants to join them by hand.
+   * Applies only unambiguous repairs. An ambiguous text stays as typed, so its warnings persist
+   * until the user fixes it. Lines wrapped by a mail client are always rejoined, since that is
+   * tedious by hand.
    */
   private static String clean(String typed) {
     Defects asked = new Defects();
@@ -213,7 +217,7 @@ public class PublishedPolicies implements PolicyTexts {
     return part.map(PublishedPolicies::written).orElse("");
   }
 
-  /** Each key on a line of its own, and a list in brackets. */
+  /** Formats a value with each key on its own line and lists in brackets. */
   private static String written(Object part) {
     return part instanceof Map<?, ?> keys
         ? keys.entrySet().stream()

@@ -1,6 +1,6 @@
 /**
- * Reads for casework what partnerships publish and what they are writing. May import all of
- * tenant-config; nothing imports it.
+ * Adapts published and draft policies for the application layer. May depend on all of
+ * tenant-config; no other package imports it.
  */
 @NullMarked
 package org.candour.config.published;

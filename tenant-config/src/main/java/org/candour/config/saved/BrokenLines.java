@@ -9,11 +9,12 @@ import org.candour.config.defect.Defects;
 import org.candour.config.defect.Place;
 
 /**
- * Lines that a mail program has broken. It goes on at the first place of a new line where the next
- * word would have made a line too long: that tells them from lines that somebody began there.
+ * Repairs lines that a mail client has hard-wrapped. A continuation starts in column 1 with a word
+ * that would not have fitted on the previous line, which distinguishes it from a deliberate new
+ * line.
  */
 final class BrokenLines {
-  /** So long are the longest lines that mail programs send. */
+  /** The range of widths at which mail clients wrap. */
   private static final int SHORTEST = 60;
 
   private static final int LONGEST = 80;
@@ -23,11 +24,11 @@ final class BrokenLines {
   private static final Pattern PART = Pattern.compile("( *+(?:- ++)*+)(" + KEY + ")?.*");
   private static final Pattern NOTE = Pattern.compile("[^\"']*?(?<!\\S)# .*");
 
-  /** A text behind its key or hyphen that would need quotation marks round all of it. */
+  /** Matches a plain scalar after its key or hyphen, which may need quoting as a whole. */
   private static final Pattern PLAIN =
       Pattern.compile("( *+(?:- ++)*+(?:[^:\"'{}\\[\\]#]{1,60}: ++)?)([\\p{L}\\p{N}(“‘£].*)");
 
-  /** The beginning of a key within braces whose end stands on the next line. */
+  /** Matches the first half of a key in a flow mapping that continues on the next line. */
   private static final Pattern HALF_KEY =
       Pattern.compile("(.*[{,]) *+(\\p{Alnum}[^:,{}\\[\\]\"'\r\n]*+)(\\s*+)", Pattern.DOTALL);
 
@@ -51,7 +52,10 @@ final class BrokenLines {
             .orElse(0);
   }
 
-  /** The text with each of them as more of the line above, if there are any. Their number stays. */
+  /**
+   * Turns wrapped lines into YAML continuation lines, preserving the line count; empty if there are
+   * none.
+   */
   static Optional<String> mended(String text, Defects defects) {
     BrokenLines all = new BrokenLines(text);
     return all.width < SHORTEST || all.width > LONGEST ? Optional.empty() : all.mended(defects);
@@ -85,7 +89,7 @@ final class BrokenLines {
     return hadNoRoom(at) && !BEGINS_HERE.matcher(sent[at].stripTrailing()).matches();
   }
 
-  /** Whether the first word of a line would have made the line above too long. */
+  /** Returns whether the line's first word would have made the previous line too long. */
   private boolean hadNoRoom(int at) {
     String line = sent[at].stripTrailing();
     String above = sent[at - 1].stripTrailing();
@@ -95,7 +99,10 @@ final class BrokenLines {
         && above.length() + 1 + line.split(" ", 2)[0].length() > width;
   }
 
-  /** Within braces a key stands on one line: what is above of it comes down to the rest. */
+  /**
+   * Moves the first half of a wrapped key down to the rest, because a key in a flow mapping must be
+   * on one line.
+   */
   private boolean joinsKey(int at) {
     Matcher half = HALF_KEY.matcher(lines[at - 1]);
     if (!hadNoRoom(at)
@@ -120,7 +127,7 @@ final class BrokenLines {
     return open > 0;
   }
 
-  /** What has to stand before a line, so that it goes on with the part that begins above. */
+  /** Returns the prefix that makes a line continue the comment or node above it. */
   private String before(int at, int part) {
     if (NOTE.matcher(lines[at - 1].stripTrailing()).matches()) {
       return "# ";
@@ -131,7 +138,7 @@ final class BrokenLines {
     return " ".repeat(more ? in.length() : in.length() + 2);
   }
 
-  /** A text with a colon is none without quotation marks. */
+  /** Quotes a rejoined scalar that contains a colon, which is otherwise invalid. */
   private void quote(int part, int end) {
     String all = String.join("", Arrays.copyOfRange(lines, part, end));
     Matcher its = PLAIN.matcher(lines[part].stripTrailing());

@@ -8,7 +8,10 @@ import org.candour.config.defect.Defects;
 import org.candour.config.defect.Place;
 import org.candour.config.tree.Lines;
 
-/** A sentence with a colon. It says what it says, and needs quotation marks to be read so. */
+/**
+ * Repairs two common YAML mistakes: an unquoted sentence that contains a colon, and a missing space
+ * after a key's colon.
+ */
 final class ColonText {
   private static final Pattern KEY_AND_TEXT =
       Pattern.compile(
@@ -20,12 +23,12 @@ final class ColonText {
 
   private ColonText() {}
 
-  /** The text with a blank behind the colon of each key that lacks it. */
+  /** Adds the missing space after each key's colon; empty if none is missing. */
   static Optional<String> spaced(String text) {
     return Optional.of(JOINED.matcher(text).replaceAll("$1 ")).filter(its -> !its.equals(text));
   }
 
-  /** The text with quotation marks round what follows the first colon of this line. */
+  /** Quotes the value on the given line and adds a warning; empty if the value has no colon. */
   static Optional<String> quoted(String text, int number, Defects defects) {
     Lines lines = new Lines(text);
     String line = lines.line(number);

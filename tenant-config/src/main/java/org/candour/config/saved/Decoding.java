@@ -11,7 +11,7 @@ import org.candour.config.defect.Defects;
 import org.candour.config.defect.OtherFile;
 import org.candour.config.defect.Place;
 
-/** Bytes to text, in whichever of the usual ways a program has saved them. */
+/** Decodes a file as UTF-8, UTF-16 or Windows-1252, detecting which one applies. */
 final class Decoding {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 
@@ -51,7 +51,7 @@ final class Decoding {
     return Optional.empty();
   }
 
-  /** Two bytes a sign: “Unicode” in Notepad and Word, with its mark or without. */
+  /** Detects UTF-16 ("Unicode" in Notepad and Word), with or without a byte order mark. */
   private @org.jspecify.annotations.Nullable Charset wide() {
     if (saved.length < 4) {
       return null;
@@ -66,7 +66,10 @@ final class Decoding {
         : null;
   }
 
-  /** Signs that no text has: with bytes that are no letters either it is none. */
+  /**
+   * Returns whether there are control characters, which together with invalid UTF-8 indicate a
+   * binary file.
+   */
   private boolean hasControls() {
     for (byte sign : saved) {
       if (sign >= 0 && sign < ' ' && "\t\n\u000B\f\r".indexOf(sign) < 0) {
@@ -76,7 +79,7 @@ final class Decoding {
     return false;
   }
 
-  /** Whether all of it is text of older Windows programs, and none of it damaged UTF-8. */
+  /** Returns whether the bytes are all Windows-1252 text rather than damaged UTF-8. */
   private boolean windows() {
     for (int i = 0; i < saved.length; i++) {
       int sign = saved[i] & 0xFF;
@@ -89,7 +92,7 @@ final class Decoding {
     return true;
   }
 
-  /** Whether a sign of several bytes begins here as UTF-8 writes it. */
+  /** Returns whether a multi-byte UTF-8 sequence starts here. */
   private boolean utf8(int at) {
     int first = saved[at] & 0xFF;
     int more = first >= 0xF0 ? 3 : first >= 0xE0 ? 2 : first >= 0xC2 ? 1 : 0;

@@ -6,12 +6,12 @@ import java.util.regex.Pattern;
 import org.candour.casework.files.FileKind;
 import org.candour.config.defect.OtherFile;
 
-/** Tells a file that holds no plain text by its first bytes, whatever it is called. */
+/** Detects a file that is not plain text from its magic bytes, regardless of its name. */
 final class FileSigns {
-  /** Office files name their parts somewhere at the beginning. */
+  /** The number of bytes inspected. Office files list their parts near the start. */
   private static final int START = 1 << 16;
 
-  /** No policy begins with a tag, and no line of one has this word. */
+  /** A policy never starts with an HTML tag, nor has a line with the MIME header below. */
   private static final Pattern TAG =
       Pattern.compile("(?i)\\A[\\s\u00EF\u00BB\u00BF\u00FE\u00FF]*+<[a-z!?]");
 
@@ -20,7 +20,7 @@ final class FileSigns {
 
   private FileSigns() {}
 
-  /** What the file is; nothing when it may be text. */
+  /** Returns the file's format; empty if it may be plain text. */
   static Optional<OtherFile> other(byte[] saved) {
     int length = Math.min(saved.length, START);
     if (FileKind.isLocked(saved, length)) {
@@ -47,7 +47,7 @@ final class FileSigns {
     };
   }
 
-  /** Older Office files say somewhere, two bytes a letter, what they hold. */
+  /** Identifies a legacy Office file by the UTF-16 stream name that it contains. */
   private static OtherFile old(byte[] saved) {
     String all = latin(saved, saved.length);
     return all.contains(wide("WordDocument"))
@@ -55,7 +55,7 @@ final class FileSigns {
         : all.contains(wide("Workbook")) ? OtherFile.EXCEL : OtherFile.OLD_OFFICE;
   }
 
-  /** Text that stands for something else. */
+  /** Detects the text-based formats: HTML and email. */
   private static Optional<OtherFile> written(String begins) {
     return TAG.matcher(begins).find()
         ? Optional.of(OtherFile.WEB_PAGE)

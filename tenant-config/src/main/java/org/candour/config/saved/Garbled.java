@@ -11,14 +11,14 @@ import org.candour.config.defect.Place;
 import org.candour.config.tree.Lines;
 
 /**
- * Puts right what an earlier save has garbled: UTF-8 that was read as older Windows text, such as
- * “â€™” for an apostrophe, once or several times over. Each repair is said.
+ * Repairs mojibake: UTF-8 that was read as Windows-1252, once or several times, such as "â€™" for
+ * an apostrophe. Each repaired line produces a warning.
  */
 final class Garbled {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
   private static final String SECOND = "[\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]";
 
-  /** Only what no English or Welsh text has by itself. */
+  /** Matches only sequences that do not occur naturally in English or Welsh. */
   private static final Pattern SIGN =
       Pattern.compile(
           "[ÂÃ]" + SECOND + "|[ÄÅ][\u00A1-\u00BF]|â" + SECOND + "{2}|â€|ðŸ" + SECOND + "{2}");
@@ -38,7 +38,7 @@ final class Garbled {
     return now;
   }
 
-  /** The first word of each line that was put right. */
+  /** Warns about the first repaired word on each line. */
   private static void say(Lines before, Lines after, Defects defects) {
     for (int line = 1; line <= before.count(); line++) {
       String was = before.line(line);
@@ -63,7 +63,7 @@ final class Garbled {
   private static String meant(MatchResult found) {
     String sign = found.group();
     if (sign.equals("â€")) {
-      return "”"; // its last byte is no sign in Windows text, and is lost
+      return "”"; // Its last byte is undefined in Windows-1252 and was lost.
     }
     byte[] bytes = new byte[sign.length()];
     for (int i = 0; i < sign.length(); i++) {

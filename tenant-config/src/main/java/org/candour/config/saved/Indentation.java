@@ -12,20 +12,20 @@ import org.candour.config.defect.Unreadable;
 import org.candour.config.tree.Lines;
 
 /**
- * The blanks at the beginning of lines say what belongs to what. Mails and web pages take them out,
- * or leave one: what was meant cannot be told any more.
+ * Detects YAML whose indentation an email or web page has removed or collapsed to one space. The
+ * structure cannot be recovered.
  */
 final class Indentation {
   private static final Pattern FURTHER_IN = Pattern.compile(" {2,}[^ #].*");
   private static final Pattern KEY_ALONE = Pattern.compile("( ?)(\\p{Alnum}[^:]{0,60}): *");
   private static final Pattern KEY = Pattern.compile("( ?)\\p{Alnum}[^:]{0,60}:(?: .*)?");
 
-  /** One key with nothing in it may have been left so. */
+  /** The minimum number of empty keys, since a single one may be deliberate. */
   private static final int FEWEST = 2;
 
   private Indentation() {}
 
-  /** Whether it is lost throughout the text; then that is said. */
+  /** Returns whether the whole text has lost its indentation, and reports an error if so. */
   static boolean isLost(String text, Defects defects) {
     Lines lines = new Lines(text);
     List<Place> lost = new ArrayList<>();

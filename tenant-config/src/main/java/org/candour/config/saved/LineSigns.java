@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The signs that Word and web pages put where a document is built of plain ones: page breaks, tabs,
- * blanks that do not break, bullets. Within a sentence they stay as they are.
+ * Replaces the page breaks, tabs, non-breaking spaces and bullets that Word and web pages put where
+ * YAML needs plain characters. Inside a sentence, tabs, spaces and bullets are left unchanged.
  */
 final class LineSigns {
   private static final String BLANKS = "\u00A0\u1680\u2000-\u200A\u202F\u205F\u3000";
@@ -43,10 +43,10 @@ final class LineSigns {
 
   private static final Pattern LINE = Pattern.compile("[^\r\n]++");
 
-  /** What a tab at the beginning of a line stands for. */
+  /** The replacement for a leading tab. */
   private final String tab;
 
-  /** Where the items of lists begin that are open. */
+  /** The columns at which the open lists' items start. */
   private final NavigableSet<Integer> items = new TreeSet<>();
 
   private String above = "";
@@ -55,7 +55,7 @@ final class LineSigns {
     this.tab = tab;
   }
 
-  /** The text with plain signs wherever they build the document. */
+  /** Returns the text with plain characters in every structural position. */
   static String plain(String text) {
     if (!ANY.matcher(text).find()) {
       return text;
@@ -63,7 +63,7 @@ final class LineSigns {
     String broken = BREAK_AT_THE_EDGE.matcher(text).replaceAll("");
     broken = BREAK_BEFORE_A_KEY.matcher(broken).replaceAll("\n");
     broken = OTHER_BREAK.matcher(broken).replaceAll(" ");
-    // where nothing is indented by blanks, a tab is one step
+    // If no line is indented with spaces, a tab counts as one level.
     boolean step = TABS.matcher(broken).find() && !BLANKS_FIRST.matcher(broken).find();
     LineSigns signs = new LineSigns(step ? "  " : "\t");
     return LINE.matcher(broken)
@@ -88,7 +88,7 @@ final class LineSigns {
     return now;
   }
 
-  /** With a hyphen for a bullet, where an item of a list may begin. */
+  /** Replaces a bullet with a hyphen where a list item can start. */
   private String item(String line) {
     Matcher bullet = BULLET.matcher(line);
     return bullet.find() && (above.endsWith(":") || items.contains(bullet.group(1).length()))

@@ -1,21 +1,21 @@
 package org.candour.config.saved;
 
 /**
- * Curly quotation marks round a whole text, as Word makes them of straight ones, become straight.
- * Those within a sentence belong to it and stay.
+ * Straightens the curly quotation marks that Word puts around a whole scalar. Those inside a
+ * sentence are content and are left unchanged.
  */
 final class Quotes {
   private static final String OPENING = "“„‘";
   private static final String CLOSING = "”“’";
 
-  /** How far a text within quotation marks is looked for. */
+  /** The maximum distance searched for a closing quotation mark. */
   private static final int FAR = 2_000;
 
   private final StringBuilder text;
   private int at;
   private int depth;
 
-  /** Whether a text would begin here. */
+  /** Whether a scalar could start at the current position. */
   private boolean begins = true;
 
   private Quotes(String text) {
@@ -77,7 +77,7 @@ final class Quotes {
     return end;
   }
 
-  /** Behind a text within straight quotation marks. */
+  /** Returns the offset just past a scalar in straight quotes. */
   private int behind(char quote) {
     int end = at + 1;
     while (end < text.length() && text.charAt(end) != quote) {
@@ -86,7 +86,10 @@ final class Quotes {
     return end + 1;
   }
 
-  /** Where the mark is that closes the whole of the text that begins here; 0 when none does. */
+  /**
+   * Returns the offset of the quotation mark that closes the whole scalar starting here; 0 if there
+   * is none.
+   */
   private int closing() {
     for (int i = at + 1; i < Math.min(text.length(), at + FAR); i++) {
       char sign = text.charAt(i);

@@ -5,19 +5,22 @@ import java.util.regex.Pattern;
 import org.candour.config.defect.Defects;
 import org.candour.config.defect.OtherFile;
 
-/** What somebody saved, as the text that they meant. What was put right and may matter is said. */
+/**
+ * Recovers the intended text from a saved or pasted file. Repairs that could affect the meaning
+ * produce warnings.
+ */
 public final class SavedText {
-  /** What a chat puts round a document that is copied from it. */
+  /** Matches the Markdown code fence around text copied from a chat. */
   private static final Pattern FENCE = Pattern.compile("\\A\\s*```\\w*(?=[\r\n])|[\r\n]```\\s*\\z");
 
-  /** What a mail puts before each line that it answers. */
+  /** Matches the quotation prefix on each line of an email reply. */
   private static final Pattern QUOTED = Pattern.compile("(?m)^> ?");
 
   private static final Pattern UNQUOTED = Pattern.compile("(?m)^[^>\\s]");
 
   private SavedText() {}
 
-  /** The text, or none and the defect that says why. */
+  /** Decodes and cleans the text. If it is not text, reports an error and returns empty. */
   public static Optional<String> of(byte[] saved, Defects defects) {
     return new Decoding(saved)
         .text(defects)
@@ -28,35 +31,32 @@ public final class SavedText {
         .map(Quotes::straight);
   }
 
-  /** What a file is that holds no plain text; nothing where it may. */
+  /** Returns the file's format if it is not plain text; empty if it may be. */
   public static Optional<OtherFile> other(byte[] saved) {
     return FileSigns.other(saved);
   }
 
-  /** The letters that were saved, in whichever encoding, and nothing put right in them. */
+  /** Decodes the bytes in their detected encoding, without any repairs. */
   public static Optional<String> letters(byte[] saved, Defects defects) {
     return new Decoding(saved).text(defects);
   }
 
-  /**
-   * The text with quotation marks round a sentence that has a colon, if that is what is wrong with
-   * this line.
-   */
+  /** Quotes the value on the given line, if an unquoted colon is the problem there. */
   public static Optional<String> quoted(String text, int line, Defects defects) {
     return ColonText.quoted(text, line, defects);
   }
 
-  /** The text with the lines whole again that a mail program has broken, if it has. */
+  /** Rejoins lines wrapped by a mail client; empty if there are none. */
   public static Optional<String> whole(String text, Defects defects) {
     return BrokenLines.mended(text, defects);
   }
 
-  /** Whether the lines have lost the blanks that they begin with; then that is said. */
+  /** Returns whether the text has lost its indentation, and reports an error if so. */
   public static boolean isFlat(String text, Defects defects) {
     return Indentation.isLost(text, defects);
   }
 
-  /** The text with a blank behind the colon of each key that lacks it, if one does. */
+  /** Adds the missing space after each key's colon; empty if none is missing. */
   public static Optional<String> spaced(String text) {
     return ColonText.spaced(text);
   }

@@ -1,6 +1,7 @@
 /**
- * What people save, as the text that they meant: encodings, blanks, dashes and quotation marks. May
- * import java, defects and lines only.
+ * Recovers the intended text from files that users have saved or pasted, normalising encodings,
+ * whitespace, dashes and quotation marks. Depends only on the JDK, the validation errors and the
+ * line index.
  */
 @NullMarked
 package org.candour.config.saved;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.config.defect.Place;
 
-/** A collection that is still growing. */
+/** A list or mapping under construction. */
 abstract sealed class Branch {
   final Place place;
 
@@ -15,18 +15,17 @@ abstract sealed class Branch {
     this.place = place;
   }
 
-  /** The path of what is added next. */
+  /** Returns the path of the next child. */
   abstract String nextPath();
 
-  /** Whether it has as many parts as it may, and another would begin now. */
+  /** Returns whether starting another child would exceed the limit. */
   abstract boolean full(int most);
 
-  /** Adds the next value. */
   abstract void add(Node node);
 
   abstract Node grown();
 
-  /** Where a collection stands that begins here: at its key, if it has one. */
+  /** Returns the location for a child collection, which is that of its key if it has one. */
   abstract Place placeFor(Place own);
 
   Place pathed(Place own) {
@@ -76,7 +75,7 @@ abstract sealed class Branch {
     private Optional<String> key = Optional.empty();
     private Place keyPlace = new Place("", 1, 1);
 
-    /** Whether it stands within braces. */
+    /** Whether this is a flow mapping (in braces). */
     final boolean flow;
 
     OfKeys(Place place, boolean flow) {
@@ -88,7 +87,7 @@ abstract sealed class Branch {
       return key.isEmpty();
     }
 
-    /** Takes a key; where it already stood, if it did. */
+    /** Sets the pending key, and returns its earlier location if it is a duplicate. */
     Optional<Place> key(String name, Place own) {
       key = Optional.of(name);
       keyPlace = pathed(own, name);

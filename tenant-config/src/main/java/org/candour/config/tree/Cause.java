@@ -12,14 +12,17 @@ import org.candour.config.defect.Unreadable;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
-/** Why the parser stopped: it says where it was, and not what somebody has done there. */
+/**
+ * Turns a YAML parser exception into a likely cause. The parser reports only where it stopped, not
+ * what the author did wrong.
+ */
 final class Cause {
   private static final Pattern KEY = Pattern.compile("^ *(?:- +)*([^:]+):(?: .*)?$");
   private static final Pattern NO_BLANK = Pattern.compile("^ *(?:- +)*([\\p{Alnum} -]+):\\S.*$");
 
   private static final Pattern MERGE = Pattern.compile("(<{7}|={7}|>{7}|\\|{7})( .*)?");
 
-  /** A line that is no longer was broken by nobody. */
+  /** The shortest line that a mail client could have wrapped. */
   private static final int LONG = 60;
 
   private final Lines lines;
@@ -30,7 +33,7 @@ final class Cause {
     this.defects = defects;
   }
 
-  /** Says why this text cannot be read. */
+  /** Reports why the text cannot be parsed. */
   void say(MarkedYamlEngineException stopped) {
     Place here = place(stopped.getProblemMark());
     OptionalInt merge =
@@ -74,17 +77,20 @@ final class Cause {
     }
   }
 
-  /** Says that a sign is none that a document may have. */
+  /** Reports a character that is not allowed in a document. */
   void badSign(int sign, int offset) {
     add(lines.place(offset), Unreadable.BAD_SIGN, String.format("U+%04X", sign));
   }
 
-  /** Says that it cannot be told where the text goes wrong. */
+  /** Reports a syntax error with no known location. */
   void unknown() {
     add(new Place("", 1, 1), Unreadable.OTHER, "its form is not known");
   }
 
-  /** A colon where none can be: the second on its line, or the line goes on with the one above. */
+  /**
+   * Explains an unexpected colon: either a second one on the line, or a line that is read as
+   * continuing the previous one.
+   */
   private void colon(Place here) {
     String line = lines.line(here.line());
     Matcher key = KEY.matcher(line);
@@ -145,7 +151,10 @@ final class Cause {
     }
   }
 
-  /** More text behind a closing mark, or that mark opens one and an earlier one was not closed. */
+  /**
+   * Distinguishes text after a closing quotation mark from an unclosed quotation on an earlier
+   * line.
+   */
   private void behindQuote(Place here, char mark) {
     for (int above = here.line() - 1; above > 0 && marks(here.line(), mark) % 2 == 0; above--) {
       if (marks(above, mark) % 2 == 1) {

@@ -17,21 +17,24 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
-/** Grows a tree from the reader's events without recursion, so that depth costs nothing. */
+/**
+ * Builds the node tree from YAML parser events. Iterative, so deep nesting cannot overflow the
+ * stack.
+ */
 final class Grower {
-  /** The deepest nesting that is read. */
+  /** The maximum nesting depth. */
   static final int DEEPEST = 32;
 
-  /** The most parts that a list or a set of keys may have. */
+  /** The maximum number of children of one list or mapping. */
   static final int WIDEST = 500;
 
-  /** The longest key. */
+  /** The maximum length of a key. */
   static final int LONGEST_KEY = 100;
 
-  /** The most parts that a document may have in all. Each costs its path. */
+  /** The maximum number of nodes in a document. Each stores its path, which costs memory. */
   static final int MOST_PARTS = 50_000;
 
-  /** What a note begins with that was meant as text: a note has a blank behind its sign. */
+  /** Matches a comment that was probably meant as text, because no space follows its {@code #}. */
   private static final Pattern CUT = Pattern.compile("\\s+#[^\\s#].*");
 
   private final Defects defects;
@@ -41,7 +44,10 @@ final class Grower {
   private int documents;
   private int parts;
 
-  /** Whether the key before this value was none, but the rest of a text that has a comma. */
+  /**
+   * Whether the previous key was really the rest of a text split by a comma, so that its value must
+   * be skipped.
+   */
   private boolean cut;
 
   Grower(Defects defects, Lines lines) {
@@ -58,7 +64,7 @@ final class Grower {
     return rooted();
   }
 
-  /** Takes one event; false when reading must stop here. */
+  /** Handles one event; returns false if parsing must stop. */
   private boolean take(Event event) {
     if (event instanceof DocumentStartEvent) {
       documents++;
@@ -117,7 +123,10 @@ final class Grower {
     return open.peek() instanceof Branch.OfKeys keys && keys.awaitsKey();
   }
 
-  /** Within braces a comma ends a text, and what follows it has no colon. */
+  /**
+   * Detects a text split by a comma in a flow mapping, where the remainder looks like a key with no
+   * colon.
+   */
   private boolean cutByComma(ScalarEvent scalar) {
     if (!(open.peek() instanceof Branch.OfKeys keys && keys.flow && keys.awaitsKey())
         || !scalar.isPlain()
@@ -155,7 +164,10 @@ final class Grower {
     }
   }
 
-  /** Half a sign or a control sign, which quotation marks let in, is kept by no store. */
+  /**
+   * Rejects lone surrogates and control characters, which quoted escapes allow but which cannot be
+   * stored.
+   */
   private static boolean keeps(int sign) {
     return sign == '\n'
         || sign == '\t'

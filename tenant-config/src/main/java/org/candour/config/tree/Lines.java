@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.config.defect.Place;
 
-/** A text by its lines, as the parser counts them: by signs, not by Java's letters. */
+/**
+ * Converts between string offsets and line and column positions. Columns count code points, as the
+ * YAML parser does, rather than UTF-16 chars.
+ */
 public final class Lines {
   private final String text;
   private final List<Integer> starts = new ArrayList<>(List.of(0));
 
-  /** Whether each sign is one of Java's letters, as it is in nearly every text. */
+  /** Whether the text has no surrogate pairs, as is nearly always so. */
   private final boolean single;
 
   public Lines(String text) {
@@ -24,12 +27,11 @@ public final class Lines {
     }
   }
 
-  /** How many there are. */
   public int count() {
     return starts.size();
   }
 
-  /** The line of this number, counted from 1, without its end; empty when there is none. */
+  /** Returns a line by its 1-based number, without the terminator; empty if there is none. */
   public String line(int number) {
     if (number < 1 || number > starts.size()) {
       return "";
@@ -42,7 +44,7 @@ public final class Lines {
     return text.substring(from, end);
   }
 
-  /** Where a place is in the text. */
+  /** Returns the string offset of a location. */
   public int offset(Place place) {
     if (place.line() > starts.size()) {
       return text.length();
@@ -57,7 +59,10 @@ public final class Lines {
                 from, Math.min(signs, text.codePointCount(from, text.length()))));
   }
 
-  /** The next sign but blanks from this place on, on the same line; 0 when there is none. */
+  /**
+   * Returns the next non-blank character on the same line, starting at a location; 0 if there is
+   * none.
+   */
   char next(Place place) {
     int at = offset(place);
     while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
@@ -68,14 +73,14 @@ public final class Lines {
         : 0;
   }
 
-  /** What stands on the line from this place on. */
+  /** Returns the rest of the line from a location. */
   public String from(Place place) {
     String line = line(place.line());
     int at = offset(place) - (starts.size() < place.line() ? 0 : starts.get(place.line() - 1));
     return line.substring(Math.max(0, Math.min(line.length(), at)));
   }
 
-  /** The place of an offset in the text. */
+  /** Returns the location of a string offset. */
   public Place place(int offset) {
     int found = java.util.Collections.binarySearch(starts, offset);
     int line = found >= 0 ? found : -found - 2;

@@ -7,16 +7,16 @@ import java.util.Optional;
 import org.candour.config.defect.Place;
 
 /**
- * One part of a document. A collection stands where its key stands; a text stands where it begins.
+ * A node in a YAML document. A collection is located at its key, and a scalar at its first
+ * character.
  */
 public sealed interface Node {
-  /** Where it stands. */
   Place place();
 
-  /** What it is, for a defect: "text". */
+  /** Returns the node's type as worded in error messages, such as "text". */
   String shape();
 
-  /** A piece of text. YAML 1.2 with nothing guessed: {@code no} is text, and so is a date. */
+  /** A scalar. There is no implicit typing: {@code no} and dates remain text. */
   record Text(Place place, String text) implements Node {
     @Override
     public String shape() {
@@ -24,7 +24,7 @@ public sealed interface Node {
     }
   }
 
-  /** A list. */
+  /** A sequence. */
   record Items(Place place, List<Node> items) implements Node {
     public Items {
       items = List.copyOf(items);
@@ -36,7 +36,7 @@ public sealed interface Node {
     }
   }
 
-  /** Keys and their values, in the order of the document. */
+  /** A mapping, in document order. */
   record Keys(Place place, Map<String, Entry> entries) implements Node {
     public Keys {
       entries = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(entries));
@@ -47,12 +47,11 @@ public sealed interface Node {
       return "a set of keys";
     }
 
-    /** The value of a key. */
     public Optional<Node> at(String key) {
       return Optional.ofNullable(entries.get(key)).map(Entry::value);
     }
   }
 
-  /** A key, where it stands, and its value. */
+  /** A mapping entry: the location of its key, and its value. */
   record Entry(Place key, Node value) {}
 }

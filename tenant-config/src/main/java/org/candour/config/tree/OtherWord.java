@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Words that people write for a key because other forms and tools call it so. */
+/** Synonyms that authors commonly write for a key because other forms and tools use them. */
 final class OtherWord {
   private static final Map<String, String[]> KEYS = new HashMap<>();
 
@@ -57,7 +57,7 @@ final class OtherWord {
     }
   }
 
-  /** What to write for it here, if one of the known keys says the same. */
+  /** Suggests what to write instead, if the word is a synonym of a key allowed here. */
   static Optional<String> instead(String word, Collection<String> known) {
     if (word.equals("on") && known.contains("between")) {
       return Optional.of("between: day 14 and day 14");

@@ -15,11 +15,11 @@ import org.candour.config.defect.Defects;
 import org.candour.config.defect.Place;
 
 /**
- * A set of keys as it is read. It remembers which keys were asked for: when reading is done, every
- * other key is a defect that names the nearest of those.
+ * A mapping being parsed. It tracks which keys were looked up, and afterwards reports every other
+ * key as unknown, suggesting the nearest valid one.
  */
 public final class Section {
-  /** How many known keys a defect names. */
+  /** The maximum number of valid keys listed in an error. */
   private static final int MOST_NAMED = 14;
 
   private final Node.Keys keys;
@@ -37,8 +37,7 @@ public final class Section {
   }
 
   /**
-   * Reads a part of the document that has keys. What is no set of keys is one defect and is read as
-   * nothing.
+   * Parses a mapping. Any other kind of node produces one error and is parsed as if it were empty.
    */
   public static <T> T read(Node node, Defects defects, Function<Section, T> how) {
     Section section =
@@ -64,7 +63,7 @@ public final class Section {
                 meant.add(unknown(key, entry.key()));
               }
             });
-    // a key that is only misspelled is one defect, not two
+    // A misspelt key is reported once, not also as missing.
     missed.forEach(
         (key, arguments) -> {
           if (!broken && !meant.contains(key)) {
@@ -74,7 +73,7 @@ public final class Section {
         });
   }
 
-  /** Says that a key is not known, and gives the one that was most likely meant. */
+  /** Reports an unknown key and returns the one most likely intended. */
   private String unknown(String key, Place place) {
     if (elsewhere.containsKey(key)) {
       defects.add(place, Kind.UNKNOWN_KEY, key, "", "", "", elsewhere.getOrDefault(key, ""));
@@ -93,35 +92,37 @@ public final class Section {
     return instead.orElse(near);
   }
 
-  /** Where the section stands. */
   public Place place() {
     return keys.place();
   }
 
-  /** The last key of its path: the id of what it describes. */
+  /** Returns the last key of the section's path, which is the id of the item it describes. */
   public String id() {
     String path = keys.place().path();
     return path.substring(path.lastIndexOf('.') + 1);
   }
 
-  /** Whether the key is there. */
+  /** Returns whether the key is present, and marks it as valid here. */
   public boolean has(String key) {
     asked.add(key);
     return keys.entries().containsKey(key);
   }
 
-  /** Whether the key is there, without asking for it: another key may yet refuse it. */
+  /**
+   * Returns whether the key is present without marking it as valid, so that it may still be
+   * reported as unknown.
+   */
   public boolean holds(String key) {
     return keys.entries().containsKey(key);
   }
 
-  /** The value of a key that may be left out. */
+  /** Returns the value of an optional key. */
   public Optional<Node> node(String key) {
     asked.add(key);
     return keys.at(key);
   }
 
-  /** The value of a key that must be there. */
+  /** Returns the value of a required key, recording an error if it is missing. */
   public Optional<Node> needed(String key) {
     Optional<Node> node = node(key);
     if (node.isEmpty()) {
@@ -130,35 +131,35 @@ public final class Section {
     return node;
   }
 
-  /** Says that a key is missing for which there is a defect of its own. */
+  /** Records a missing key that has its own kind of error. */
   public void lacks(String key, Kind kind, String... arguments) {
     missed.put(key, List.of(arguments));
     kinds.put(key, kind);
   }
 
-  /** What to write where for a key that is not known here and has its place elsewhere. */
+  /** Sets the suggested fix for a key that is invalid here but belongs elsewhere. */
   public void elsewhere(String key, String mend) {
     elsewhere.put(key, mend);
   }
 
-  /** Says that a key is missing. */
+  /** Reports an error at this section, unless the node is not a mapping at all. */
   public void missing(Kind kind, String... arguments) {
     if (!broken) {
       defects.add(keys.place(), kind, arguments);
     }
   }
 
-  /** The text of a key that may be left out. */
+  /** Returns the text of an optional key. */
   public Optional<Node.Text> maybe(String key) {
     return node(key).flatMap(this::text);
   }
 
-  /** The text of a key that must be there; empty text when it is not. */
+  /** Returns the text of a required key, or an empty string if it is missing. */
   public String text(String key) {
     return needed(key).flatMap(this::text).map(Node.Text::text).orElse("");
   }
 
-  /** A node as text; one defect when it is no text or blank. */
+  /** Returns a node as text, reporting an error if it is blank or not a scalar. */
   public Optional<Node.Text> text(Node node) {
     if (!(node instanceof Node.Text text)) {
       defects.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "text");
@@ -172,8 +173,7 @@ public final class Section {
   }
 
   /**
-   * The items of a list that may be left out. A single text or set of keys stands for a list of
-   * one.
+   * Returns the items of an optional list. A single scalar or mapping counts as a one-item list.
    */
   public List<Node> items(String key) {
     return node(key)
@@ -181,22 +181,22 @@ public final class Section {
         .orElse(List.of());
   }
 
-  /** The texts of such a list. */
+  /** Returns the texts of an optional list. */
   public List<Node.Text> texts(String key) {
     return items(key).stream().flatMap(n -> text(n).stream()).toList();
   }
 
-  /** A section below a key that may be left out. */
+  /** Parses an optional subsection. */
   public <T> Optional<T> in(String key, Function<Section, T> how) {
     return node(key).map(node -> read(node, defects, how));
   }
 
-  /** The sections below a key by their ids, in the order of the document. */
+  /** Parses the subsections under a key, by id in document order. */
   public <T> Map<String, T> each(String key, Function<Section, T> how) {
     return entries(key, node -> read(node, defects, how));
   }
 
-  /** The values below a key by their ids, in the order of the document. */
+  /** Parses the values under a key, by id in document order. */
   public <T> Map<String, T> entries(String key, Function<Node, T> how) {
     Map<String, T> all = new LinkedHashMap<>();
     node(key)
@@ -211,7 +211,7 @@ public final class Section {
     return all;
   }
 
-  /** A yes or a no that may be left out. */
+  /** Parses an optional yes or no. */
   public boolean yes(String key, boolean otherwise) {
     return maybe(key).map(this::yes).orElse(otherwise);
   }

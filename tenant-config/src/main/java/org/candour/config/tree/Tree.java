@@ -5,25 +5,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.config.defect.Place;
 
-/** A whole document, and the place of every part by its path. */
+/** A parsed document, with an index of node locations by path. */
 public final class Tree {
   private final Node.Keys root;
   private final Map<String, Place> places = new HashMap<>();
 
-  /** A tree of these keys. */
   public Tree(Node.Keys root) {
     this.root = root;
     index(root);
   }
 
-  /** The keys at the top. */
   public Node.Keys root() {
     return root;
   }
 
   /**
-   * Where the first of these paths stands that is in the document, or the nearest part above the
-   * first of them.
+   * Returns the location of the first of these paths that exists, or else of the first path's
+   * nearest ancestor.
    */
   public Place place(String... paths) {
     for (String path : paths) {
@@ -44,7 +42,7 @@ public final class Tree {
     return place == null ? above(path.substring(0, cut)) : Optional.of(place);
   }
 
-  /** The path under which the place is found where a rule is stated. */
+  /** Returns the pseudo-path under which a rule's definition is indexed. */
   public static String stating(String rule) {
     return "rule: " + rule;
   }

@@ -14,19 +14,19 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Bytes to a tree. A document is refused, within bounded time and memory, when it is larger than
- * {@link #MOST_BYTES}, nested deeper than {@link Grower#DEEPEST}, wider than {@link Grower#WIDEST}
- * in one place, uses aliases or tags, or repeats a key.
+ * Parses YAML into a tree in bounded time and memory. Rejects a document that exceeds {@link
+ * #MOST_BYTES}, {@link Grower#DEEPEST} or {@link Grower#WIDEST}, uses aliases or tags, or repeats a
+ * key.
  */
 public final class Yaml {
-  /** The largest document that is read. */
+  /** The maximum document size, in bytes. */
   public static final int MOST_BYTES = 1_048_576;
 
   private static final Place TOP = new Place("", 1, 1);
 
   private Yaml() {}
 
-  /** The tree of a document, or none and the defects that say why. */
+  /** Parses UTF-8 bytes. On failure, adds the errors to {@code defects} and returns empty. */
   public static Optional<Tree> tree(byte[] yaml, Defects defects) {
     if (yaml.length > MOST_BYTES) {
       defects.add(TOP, Kind.TOO_LARGE, Integer.toString(yaml.length), Integer.toString(MOST_BYTES));
@@ -45,7 +45,7 @@ public final class Yaml {
     }
   }
 
-  /** The tree of a text, or none and the defects that say why. */
+  /** Parses a text. On failure, adds the errors to {@code defects} and returns empty. */
   public static Optional<Tree> tree(String text, Defects defects) {
     LoadSettings settings = LoadSettings.builder().setCodePointLimit(MOST_BYTES).build();
     Lines lines = new Lines(text);
@@ -57,7 +57,7 @@ public final class Yaml {
     } catch (ReaderException e) {
       cause.badSign(e.getCodePoint(), Math.max(0, text.indexOf(e.getCodePoint())));
     } catch (YamlEngineException | IllegalArgumentException e) {
-      // the second where quotation marks hold an escape of a sign that there is not
+      // IllegalArgumentException comes from an escape of an invalid code point in a quoted scalar.
       cause.unknown();
     }
     return Optional.empty();

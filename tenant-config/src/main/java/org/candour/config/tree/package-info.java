@@ -1,6 +1,6 @@
 /**
- * A YAML document as a tree whose every part knows its place. Bounded in size, depth and time. May
- * import defect and the YAML reader.
+ * Parses YAML into a tree in which every node has its source location, within limits on size, depth
+ * and time. May depend on the validation errors and the YAML parser.
  */
 @NullMarked
 package org.candour.config.tree;

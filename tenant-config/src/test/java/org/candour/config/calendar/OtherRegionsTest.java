@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The days are those of gov.uk/bank-holidays, as published from 2012 on. */
+/** The expected dates are those published at gov.uk/bank-holidays from 2012 onwards. */
 @DisplayName("The bank holidays of Scotland and of Northern Ireland")
 class OtherRegionsTest {
   private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
@@ -95,7 +95,7 @@ class OtherRegionsTest {
         .read(kent.replace("holidays: england-and-wales", "holidays: " + region).getBytes(UTF_8));
   }
 
-  /** Whoever names no region that there is is told which there are. */
+  /** The error for an unknown region lists the valid regions. */
   @Test
   void are_there_for_every_region_that_a_framework_may_name() {
     String told = inRegion("atlantis").defects().get(0).words();

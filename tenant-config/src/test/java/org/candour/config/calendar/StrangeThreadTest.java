@@ -12,11 +12,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * A server runs jobs on threads of its own, whose class loader does not see the application. The
- * test needs a fresh copy of the application's classes, since the library remembers what it once
- * found.
+ * An application server runs jobs on its own threads, whose context class loader cannot see the
+ * application. The test loads a fresh copy of the application's classes because the holiday library
+ * caches its lookups.
  */
-@DisplayName("The bank holidays, first asked for on a thread that does not know the application")
+@DisplayName("The bank holidays, first requested on a thread with a foreign context class loader")
 class StrangeThreadTest {
 
   @Test

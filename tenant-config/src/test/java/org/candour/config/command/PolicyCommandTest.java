@@ -61,7 +61,7 @@ class PolicyCommandTest {
     assertTrue(said.contains("  - ") && said.contains("  + "), said);
   }
 
-  /** Who comes first settles it, so their order is part of what is compared. */
+  /** The first matching entry wins, so order is part of the comparison. */
   @Test
   void is_compared_with_its_order() throws IOException {
     String rungs = "(?s)(\\n    rungs:\\n)(      - [^\\n]+\\n)(      - [^\\n]+\\n)";

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A policy that no service could look at")
+@DisplayName("A policy command that the service could not process")
 class UnansweredTest {
   private static final String PROBLEM = "{\"title\":\"It was refused\",\"detail\":\"So it is.\"}";
 

@@ -10,12 +10,12 @@ import org.candour.config.Catalogue;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Every part of every framework that comes with the product is changed, added to and taken out, one
- * at a time. Each edit proves itself; what is put back has to give the same bytes. With a number as
- * argument it takes every so many parts.
+ * Changes, adds to and removes every part of every bundled framework, one at a time. Each edit
+ * verifies itself, and undoing it must restore the same bytes. A numeric argument n samples every
+ * nth part.
  */
 public final class RoundTrip {
-  /** Texts that would be misread without quotation marks. */
+  /** Strings that YAML would misread without quotation marks. */
   private static final List<String> TEXTS =
       List.of(
           "Plain words, with a comma",
@@ -64,12 +64,14 @@ public final class RoundTrip {
   private final Map<String, Integer> counts = new LinkedHashMap<>();
   private int turn;
 
-  /** Takes the parts of all frameworks, or every so many of them. */
+  /** Checks all parts of all frameworks, or every nth part. */
   public static void main(String[] arguments) {
     System.out.println(run(arguments.length == 0 ? 1 : Integer.parseInt(arguments[0])));
   }
 
-  /** How often each thing went well, and below another name how often it did not. */
+  /**
+   * Returns the number of successes of each operation, with failures counted under a separate key.
+   */
   static Map<String, Integer> run(int every) {
     RoundTrip trip = new RoundTrip();
     List<PartnershipId> all = new ArrayList<>(Catalogue.partnerships());

@@ -42,11 +42,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Cases that the examples of the shipped frameworks play are tried, and then really moved. */
+/**
+ * Takes the cases produced by the bundled frameworks' examples, dry-runs a migration, and compares
+ * the forecast with a real migration.
+ */
 @Tag("long")
-@DisplayName("What a trial on running cases foretells")
+@DisplayName("The forecast of a dry run on open cases")
 class ForetoldTest {
-  /** One case in so many is tried; 1 tries them all. */
+  /** The sampling interval; 1 tests every case. */
   private static final int EVERY = Integer.getInteger("candour.every", 5);
 
   private static final Pattern DAYS = Pattern.compile("within: (\\d+) ((working )?days)");
@@ -55,7 +58,7 @@ class ForetoldTest {
     return Catalogue.partnerships();
   }
 
-  /** A case as an example leaves it. */
+  /** A case in the state that an example leaves it in. */
   private record Played(CaseFile caseFile, Instant now, PersonId team) {}
 
   private static List<Played> played(Framework framework, Examples examples) {
@@ -72,7 +75,7 @@ class ForetoldTest {
           all.add(new Played(run.caseFile(), run.now(), new PersonId(run.team())));
         }
       } catch (Cannot cannot) {
-        // it plays elsewhere than in a case
+        // this example does not involve a case
       }
     }
     return all;
@@ -107,7 +110,7 @@ class ForetoldTest {
       kinds.addAll(compared(framework, draft, played(framework, Catalogue.examples(partnership))));
     }
     assertTrue(kinds.remove(Difference.Kind.LATER));
-    kinds.remove(Difference.Kind.SOONER); // what is counted back from another day
+    kinds.remove(Difference.Kind.SOONER); // deadlines counted back from another date
     assertEquals(Set.of(), kinds);
   }
 
@@ -121,7 +124,7 @@ class ForetoldTest {
       Played one = played.get(i);
       CaseTried foretold = tried.on(one.caseFile(), one.now());
       if (foretold.there()) {
-        continue; // nothing is left to be done in it
+        continue; // the case has no outstanding work
       }
       assertEquals(foretold, really(before, draft, one));
       moved += foretold.against().isEmpty() ? 1 : 0;
@@ -131,7 +134,7 @@ class ForetoldTest {
     return kinds;
   }
 
-  /** Published with this day as its first, and the case moved by the business unit. */
+  /** Publishes the draft, effective from this day, and migrates the case as the business unit. */
   private static CaseTried really(Framework before, Framework draft, Played one) {
     int number = before.version() + 1;
     Framework published = draft.as(number, Civil.dayOf(one.now()));

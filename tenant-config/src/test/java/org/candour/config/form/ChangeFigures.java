@@ -7,13 +7,13 @@ import org.candour.config.Posted;
 import org.candour.config.edit.Edits;
 import org.candour.config.plain.PolicyChanges;
 
-/** How long it takes to change one quorum of the largest framework, and to say what came of it. */
+/** Benchmarks changing one quorum in the largest framework and describing the result. */
 public final class ChangeFigures {
   private static final int TIMES = 60;
 
   private ChangeFigures() {}
 
-  /** Prints the middle and the slowest of many, in milliseconds. */
+  /** Prints the median and the slowest time, in milliseconds. */
   public static void main(String[] arguments) {
     Manuscript text = EveryPart.of("mk-together");
     ReadDraft was = ReadDraft.of(text.yaml(), Posted.unknown());

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.Catalogue;
 import org.candour.tenancy.PartnershipId;
 
-/** The frameworks that come with the product, as somebody would change them. */
+/** Test fixture: the bundled frameworks as editable policies. */
 public final class EveryPart {
   private EveryPart() {}
 

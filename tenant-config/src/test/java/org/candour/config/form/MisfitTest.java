@@ -35,7 +35,7 @@ class MisfitTest {
         quorum.wrong(quorum.understood(sent)));
   }
 
-  /** Whoever begins a quorum is told at once of all that is missing and of all that is wrong. */
+  /** A user who starts a quorum sees all missing and invalid fields at once. */
   @Test
   void everyFieldIsToldOfAtOnce() {
     PartForm first = PartForm.of(FENMOOR, "bodies.learning-forum.decides by", "way to decide");
@@ -66,7 +66,7 @@ class MisfitTest {
         saved(quorum, Map.of("at-least", List.of("3 people"))));
   }
 
-  /** Of whom it is taken the policy says in another way than for a number of people. */
+  /** The policy states the base of a majority differently from that of a fixed number of people. */
   @Test
   void aMajorityIsAnAnswerAndWhoJoinsOnlineNeedNotBeSaid() {
     PartForm quorum = PartForm.of(FENMOOR, FORUM, "quorum");
@@ -104,7 +104,7 @@ class MisfitTest {
         limit.wrong(limit.understood(sent)));
   }
 
-  /** Whatever a form asks, an answer that no page of ours offers does not get into the policy. */
+  /** For every field, a value that the form does not offer never reaches the policy. */
   @Test
   void everyKindOfFieldRefusesWhatItCannotMean() {
     List<String> taken = new ArrayList<>();
@@ -135,7 +135,7 @@ class MisfitTest {
     assertEquals("", String.join("\n", taken));
   }
 
-  /** A new partnership rests its first choices on papers that its policy does not know yet. */
+  /** A new partnership bases its first choices on documents that its policy does not list yet. */
   @Test
   void aRuleRestsOnADocumentThatIsNamedRightThere() {
     PartForm quorum = PartForm.of(FENMOOR, FORUM, "quorum");
@@ -157,7 +157,7 @@ class MisfitTest {
         quorum.wrong(sent(quorum, Map.of(RuleForm.DOCUMENT, List.of(OwnDocument.OWN)))));
   }
 
-  /** What the engine makes of a number that is none is nobody's rule. */
+  /** The fallback that the engine uses for an invalid number must not be shown as a rule. */
   @Test
   void whatCannotBeReadIsNotSaid() {
     String bent = new Edit.Put(FORUM + ".at least", "banana").on(FENMOOR.yaml());

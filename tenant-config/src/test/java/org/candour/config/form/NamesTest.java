@@ -10,9 +10,12 @@ import java.util.TreeSet;
 import org.candour.config.form.Blank.Kind;
 import org.junit.jupiter.api.Test;
 
-/** Holds {@code x-names} and {@code title} of the published schema to what frameworks say. */
+/**
+ * Verifies the published schema's {@code x-names} and {@code title} against the contents of the
+ * frameworks.
+ */
 class NamesTest {
-  /** The service sets these, or they are played and not asked. */
+  /** Keys without a form field: the service sets them, or they belong to examples. */
   private static final Set<String> TEXT_ONLY =
       Set.of("partnership", "version", "in force from", "changes", "examples", "weights");
 

@@ -19,7 +19,7 @@ class OwnIdsTest {
   private static final String STEPS = "reviews.joint-review.steps";
   private static final String ASKS = "reviews.partner-audit.steps.questions.asks";
 
-  /** As a form adds it, which makes the id of the name. */
+  /** Adds the item as a form does, deriving its id from its name. */
   private static String added(String at, Object what) {
     String id = NewIds.of("Harbour watch", SharedIds.taken(TEXT, at));
     return new Edit.Add(at, Optional.of(id), what).on(TEXT.yaml());

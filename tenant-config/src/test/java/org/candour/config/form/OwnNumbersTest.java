@@ -21,7 +21,10 @@ class OwnNumbersTest {
   private static final String PANEL = "bodies.learning-and-improvement-panel.quorum";
   private static final String BOARD = "bodies.safeguarding-board.quorum";
 
-  /** As a form makes it, which gives the next number of the text that it was opened on. */
+  /**
+   * Adds a quorum as a form does, taking the next rule number from the text that the form was
+   * opened on.
+   */
   private static String quorum(Manuscript text, String at, String says) {
     return new Edit.Put(
             at,

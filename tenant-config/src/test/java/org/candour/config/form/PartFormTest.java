@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PartFormTest {
   private static final Manuscript FENMOOR = EveryPart.of("fenmoor");
 
-  /** Whoever opens a form and presses Save has changed nothing, whatever the part. */
+  /** Opening the form of any section and pressing Save changes nothing. */
   @Test
   void whatWasNotTouchedStays() {
     List<String> changed = new ArrayList<>();
@@ -105,7 +105,7 @@ class PartFormTest {
         "to change it again");
   }
 
-  /** What waits behind "More" can be left out, whatever is added. */
+  /** The fields behind "More" are optional for every kind of new item. */
   @Test
   void whatIsNewNeedsNoMoreThanIsShownAtOnce() {
     Set<String> added = new TreeSet<>();
@@ -113,7 +113,7 @@ class PartFormTest {
     for (String at : FENMOOR.layout().paths()) {
       for (PartWords.Add add : PartWords.of(FENMOOR, at).adds()) {
         PartForm form = PartForm.adding(FENMOOR, add.at(), PartWords.part(add.at()).orElseThrow());
-        // a type of review begins as one like another
+        // a review type starts as a copy of another
         if (!form.part().equals("review") && added.add(form.part())) {
           Set<String> wrong =
               form.wrong(name -> List.of()).stream().map(Wrong::name).collect(Collectors.toSet());

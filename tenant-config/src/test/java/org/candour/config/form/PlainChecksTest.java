@@ -14,13 +14,16 @@ import org.candour.config.edit.Edit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What the checks say to somebody who never saw the text")
+@DisplayName("Validation messages for a user who never sees the YAML")
 class PlainChecksTest {
   private static final Pattern CODE =
       Pattern.compile(
           "\\b[A-Z]{2,}[A-Z0-9]*(-[A-Z0-9]+)+\\b|(?<![\\w-])[a-z0-9]+(-[a-z0-9]+)+(?![\\w-])");
 
-  /** One thing at a time is broken as the forms can break it: taken out, or named wrongly. */
+  /**
+   * Breaks one thing at a time in the ways that the forms allow: by removing it or by a wrong
+   * reference.
+   */
   @Test
   void names_no_id_whatever_is_broken() {
     int every = Integer.getInteger("candour.every", 400);
@@ -69,7 +72,7 @@ class PlainChecksTest {
     return all;
   }
 
-  /** Such as “looked-after”, which is an id and a word of the policy. */
+  /** Checks whether an id is also an ordinary word in the policy, such as “looked-after”. */
   private static boolean isWord(Manuscript text, String word) {
     return text.layout().paths().stream()
         .filter(path -> path.endsWith(".says") || path.endsWith(".name"))

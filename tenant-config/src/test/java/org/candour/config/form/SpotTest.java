@@ -27,7 +27,7 @@ class SpotTest {
   private static final int SAMPLE = 12;
   private static final long SEED = 20260318L;
 
-  /** Every sentence leads to a form, so that nobody has to see text. */
+  /** Every sentence links to a form, so that no user has to edit YAML. */
   @Test
   void everySentenceOfEveryFrameworkCanBeChanged() {
     Map<String, Integer> looks = new TreeMap<>();
@@ -49,7 +49,7 @@ class SpotTest {
     assertEquals(List.of(), without);
   }
 
-  /** The part is there, or can be added to one that is. */
+  /** Checks that the section exists or can be added to one that does. */
   private static boolean stands(Manuscript text, Spot spot) {
     return text.layout().has(spot.at()) || text.layout().has(Manuscript.above(spot.at()));
   }
@@ -68,7 +68,7 @@ class SpotTest {
         Spot.of(text, "bodies.case-committee.quorum", "FM-C-03"));
   }
 
-  /** What is beside a time limit in a step carries the same rule, and is something else. */
+  /** A setting next to a step's time limit has the same rule but is a separate edit target. */
   @Test
   void aTimeLimitLeadsToNothingBesideIt() {
     Manuscript text = EveryPart.of("stockport");
@@ -85,9 +85,9 @@ class SpotTest {
     }
   }
 
-  /** A sentence with what is taken out beside it. */
+  /** A sentence and the section that its remove action deletes. */
   private record Out(Manuscript text, Chapter section, Clause of, Statement one, String at) {
-    /** Each that is offered in a chapter and those below it. */
+    /** Returns every removal offered in a chapter and its subchapters. */
     static Stream<Out> in(Manuscript text, Chapter section) {
       Stream<Out> own =
           section.clauses().stream()
@@ -101,7 +101,10 @@ class SpotTest {
       return Stream.concat(own, section.chapters().stream().flatMap(below -> in(text, below)));
     }
 
-    /** Whether the sentence stays, or others of its section go that are about something else. */
+    /**
+     * Reports a problem if the sentence survives the removal or unrelated sentences of its section
+     * disappear.
+     */
     List<String> amiss() {
       PlainPolicy after =
           ReadDraft.policy(TakenOut.of(text, at).text(), Posted.unknown()).orElseThrow();
@@ -130,7 +133,7 @@ class SpotTest {
           .collect(Collectors.toSet());
     }
 
-    /** A sentence with its rule, or only what it is about. */
+    /** Returns a comparison key: the sentence with its rule, or only its topic. */
     private static List<Object> said(Clause clause, Statement its, boolean whole) {
       return List.of(clause.rule().id(), its.at(), its.topic(), whole ? its : "");
     }

@@ -20,11 +20,11 @@ import org.candour.rule.Rule;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What is changed")
+@DisplayName("A change")
 class WhatIsToldTest {
-  /** A rule of one of the frameworks, with what differs once it says something else. */
+  /** A rule of a bundled framework, with the differences that result from rewording it. */
   private record SaidOtherwise(PlainPolicy policy, Rule rule, List<Changed> changes) {
-    /** Of the first rule that is so. */
+    /** Rewords the first rule that matches. */
     static SaidOtherwise where(BiPredicate<PlainPolicy, Rule> so) {
       return EveryPart.frameworks()
           .flatMap(
@@ -68,7 +68,7 @@ class WhatIsToldTest {
         .forEach(review -> assertTrue(title.contains(review), title));
   }
 
-  /** What has another name is the same thing, and not one that is new beside one that is gone. */
+  /** A renamed item is reported as one change, not as an addition and a removal. */
   @Test
   void of_a_name_is_one_sentence() {
     Manuscript text = EveryPart.of("fenmoor");
@@ -82,7 +82,10 @@ class WhatIsToldTest {
     assertTrue(changes.stream().noneMatch(one -> one.was().isEmpty()), changes::toString);
   }
 
-  /** Whoever approves a change sees that others are to approve the next, or other days count. */
+  /**
+   * The approver must see any change to who approves future changes or to which days are working
+   * days.
+   */
   @Test
   void of_who_approves_and_which_days_are_worked_is_told() {
     Manuscript text = EveryPart.of("fenmoor");

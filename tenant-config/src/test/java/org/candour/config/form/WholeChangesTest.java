@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class WholeChangesTest {
   private static final Manuscript FENMOOR = EveryPart.of("fenmoor");
 
-  /** A type of review like another is sound at once, whichever it is. */
+  /** A copy of any review type is valid immediately. */
   @Test
   void typesOfReviewCanBeCopied() {
     List<String> wrong = new ArrayList<>();
@@ -57,7 +57,7 @@ class WholeChangesTest {
     assertTrue(named.stream().allMatch(says -> says.contains("harm-findings")), named::toString);
   }
 
-  /** Its step goes on, and says that no day is set. */
+  /** The step remains and shows that no date is set. */
   @Test
   void aTimeLimitWithinAStepGoesAsAWhole() {
     List<String> steps =
@@ -73,12 +73,12 @@ class WholeChangesTest {
       Manuscript without = Manuscript.of(out.text()).orElseThrow();
       assertTrue(without.layout().has(step), step);
       assertEquals(Optional.empty(), OwnLimit.in(without, step));
-      boolean ends = FENMOOR.keys(step).containsKey("silence means"); // which then needs a mend
+      boolean ends = FENMOOR.keys(step).containsKey("silence means"); // which then needs a fix
       assertEquals(ends, !out.named().isEmpty(), step);
     }
   }
 
-  /** The list of limits has it too, since no sentence tells which of two is meant. */
+  /** It also appears in the list of limits, because no sentence shows which of the two is meant. */
   @Test
   void aTimeLimitWithinAStepIsFoundBesideOthers() {
     String step = "reviews.joint-review.steps.acknowledged";
@@ -122,9 +122,7 @@ class WholeChangesTest {
     assertEquals(List.of(), ReadDraft.of(changed, Posted.unknown()).defects());
   }
 
-  /**
-   * It takes the place of the sentence that none was set, and is not new beside one that is gone.
-   */
+  /** It replaces the "not set" sentence instead of appearing as an addition and a removal. */
   @Test
   void aFirstQuorumIsOneChangedSentence() {
     String at = "bodies.safeguarding-partners.quorum";
@@ -183,7 +181,9 @@ class WholeChangesTest {
     return changes.get(0);
   }
 
-  /** What stands below another line is told with it: alone it would be one more that must hold. */
+  /**
+   * A nested line is reported with its parent; alone it would read as one more required condition.
+   */
   @Test
   void whatStandsBelowALineIsToldWithIt() {
     String any = "any of these (The child died; The child was seriously harmed)";

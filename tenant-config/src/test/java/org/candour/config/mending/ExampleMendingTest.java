@@ -41,7 +41,7 @@ class ExampleMendingTest {
     return Failing.groups(PlayedExamples.of(framework, examples).failing(), changed);
   }
 
-  /** One more is wanted in one quorum, and many examples pass through such a meeting. */
+  /** One quorum requires an extra member, and many examples include such a meeting. */
   @Test
   void whoeverIsMissingComesToAllTheirMeetings() throws IOException {
     Framework stricter =
@@ -64,7 +64,7 @@ class ExampleMendingTest {
         before.stream().filter(one -> one.rule().equals("FM-C-03")).findFirst().orElseThrow();
     String mended = new ExampleMending(stricter, examples()).comeToo(group);
     assertTrue(mended.contains("case-committee/health, case-committee/wider]"), mended);
-    // one of the four has an interest there, so that nobody's coming helps
+    // one of the four has an interest there, so adding an attendee does not help
     List<String> left =
         failing(stricter, mended).stream()
             .filter(one -> one.rule().equals("FM-C-03"))
@@ -89,7 +89,10 @@ class ExampleMendingTest {
     assertTrue(mended.contains("FM-H-01: 2026-07-21"), mended);
   }
 
-  /** What an example expected to be admitted is refused now: its title may not say otherwise. */
+  /**
+   * When an act that an example expected to be accepted is now refused, its title must not
+   * contradict that.
+   */
   @Test
   void whatIsWantedNowKeepsTheTitlesTrue() throws IOException {
     Framework longer =
@@ -107,7 +110,10 @@ class ExampleMendingTest {
     assertTrue(mended.contains("Until changed: “"), mended);
   }
 
-  /** The examples of a policy whose committee is gone, before and after another takes its place. */
+  /**
+   * Checks the examples of a policy whose committee was removed, before and after another body
+   * replaces it.
+   */
   @Test
   void anotherBodyTakesThePlaceOfOneThatIsGone() {
     String yaml =

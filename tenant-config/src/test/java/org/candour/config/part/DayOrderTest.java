@@ -36,7 +36,7 @@ import org.candour.time.On;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Days of facts in an impossible order")
+@DisplayName("Fact dates in an impossible order")
 class DayOrderTest {
   private static final String TEXT =
       """

@@ -10,22 +10,21 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What reading a case costs, in bytes that it allocates: that hardly differs from one machine to
- * another, and grows with whatever is worked out again and again. It had once become four times as
- * slow and nobody saw, since how fast it is can only be measured on a quiet machine ({@code
- * deploy/measure}).
+ * Guards the cost of assessing a case, measured in bytes allocated. Allocation barely varies
+ * between machines and grows with repeated computation, whereas speed can be measured only on an
+ * idle machine ({@code deploy/measure}), so a slowdown would otherwise go unnoticed.
  */
-@DisplayName("Reading a case does not grow dear unseen")
+@DisplayName("Assessing a case stays within its allocation budget")
 class EngineCostTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int WARM = 30;
   private static final int RUNS = 20;
   private static final long KB = 1024;
 
-  /** A fifth above what was seen; raise it knowingly. */
+  /** The budget, 20% above the measured value. Raise it only deliberately. */
   private static final long MOST_KB = 700;
 
-  /** With eight times the entries. */
+  /** The budget for eight times as many entries. */
   private static final long MOST_KB_OF_MANY = 1_800;
 
   @Test
@@ -47,7 +46,7 @@ class EngineCostTest {
 
   private static void assess(Path path, int times) {
     for (int i = 0; i < times; i++) {
-      // what may be done, and the tests, are worked out only when they are read
+      // offers and criteria tests are computed lazily
       int read =
           Engine.assess(path.caseFile(), path.now(), path.now()).all().stream()
               .mapToInt(review -> review.offers().size() + review.tests().size())

@@ -18,15 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * How often a second one core assesses a case of a shipped framework, with every reason and date in
- * words, and how that grows with the journal. {@code deploy/measure engine} runs it.
+ * Benchmarks how many times per second one core assesses a case of a bundled framework, including
+ * every explanation and formatted date, and how that scales with the journal. Run by {@code
+ * deploy/measure engine}.
  */
-@DisplayName("Figures of the engine")
+@DisplayName("Benchmark of the engine")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class EngineFigures {
   private static final Duration RUN = Duration.ofSeconds(2);
 
-  /** The engine is wide: after three runs it was still becoming faster from one to the next. */
+  /** The engine needs a long warm-up: it is still getting faster after three runs. */
   private static final int WARM = 12;
 
   private static final int ENTRIES = 500;
@@ -54,7 +55,7 @@ class EngineFigures {
     }
   }
 
-  /** Each ratio is taken in one run, since the machine may do other work. */
+  /** Each ratio is measured within one run, because the machine may have other load. */
   @Test
   void assess_with_a_chronology() {
     Path without = MiltonKeynesChild.ofLength(ENTRIES);
@@ -97,12 +98,12 @@ class EngineFigures {
     return done * 1e9 / (cpu() - begin);
   }
 
-  /** Time this thread had a core, so that a busy machine does not count. */
+  /** Returns this thread's CPU time, so that other load does not count. */
   private static long cpu() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
-  /** Every word a page shows is asked for, so that none is left unwritten. */
+  /** Reads all the text that a page shows, so that nothing lazy is skipped. */
   private static long letters(Assessment assessment) {
     long letters = 0;
     for (ReviewStanding review : assessment.reviews()) {

@@ -207,9 +207,7 @@ class KentTest {
             "designated-nurse");
   }
 
-  /**
-   * The local authority chaired from March 2020; in the seventh year its turn has come round again.
-   */
+  /** The local authority chaired from March 2020, so it is its turn again in the seventh year. */
   private static String chair() {
     return "director-integrated";
   }

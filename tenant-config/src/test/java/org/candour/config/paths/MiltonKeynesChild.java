@@ -24,7 +24,10 @@ import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** An invented child's rapid review in Milton Keynes: its beginning, its decision, its growth. */
+/**
+ * Test fixture: a fictional child's rapid review in Milton Keynes, at referral, at decision and
+ * with a long journal.
+ */
 final class MiltonKeynesChild {
   static final Map<String, Value> DECISION =
       Map.of(
@@ -71,7 +74,7 @@ final class MiltonKeynesChild {
             Map.of("reason", text("Invented reason.")));
   }
 
-  /** A meeting of the panel with everyone its quorum needs. */
+  /** Holds a quorate panel meeting. */
   static String panel(Path path) {
     return path.meeting(
         "lcrp", "recommendation", "director-children", "icb-chief-nurse", "detective-inspector");
@@ -90,8 +93,8 @@ final class MiltonKeynesChild {
   }
 
   /**
-   * A review that was decided, challenged and decided again, with facts and corrections between,
-   * until its journal has this many entries.
+   * Builds a review that is decided, challenged and decided again, with facts and corrections in
+   * between, until its journal has this many entries.
    */
   static Path ofLength(int entries) {
     Path path = decided();
@@ -116,10 +119,10 @@ final class MiltonKeynesChild {
   }
 
   /**
-   * The same case with as many agencies as it takes, each of which returned a chronology of as many
-   * entries as a form takes.
+   * Builds the same case with as many agencies as needed, each returning a chronology of the
+   * maximum size that a form allows.
    *
-   * @param rows how many entries of chronology there are in all
+   * @param rows the total number of chronology rows
    */
   static Path withChronology(int entries, int rows) {
     List<String> agencies =
@@ -145,7 +148,7 @@ final class MiltonKeynesChild {
     return Map.of("day", day("2025-11-03"), "event", text("Invented contact with the family."));
   }
 
-  /** The shipped framework with these agencies as well. */
+  /** Returns the bundled framework with these extra agencies. */
   private static Framework chronicled(List<String> agencies) {
     String named =
         agencies.stream()

@@ -26,7 +26,7 @@ class MiltonKeynesChildTest {
     path = MiltonKeynesChild.referred();
   }
 
-  /** The figures of the engine are taken on such a record: it has to stay possible to play it. */
+  /** The engine benchmark uses this journal, so it must remain valid. */
   @Test
   void goes_on_for_sixty_entries_of_decisions_challenges_and_corrections() {
     assertEquals(60, MiltonKeynesChild.ofLength(60).journal().size());

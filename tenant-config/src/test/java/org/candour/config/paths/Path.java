@@ -49,7 +49,7 @@ import org.candour.time.On;
 import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 
-/** Walks one invented case through a shipped framework, entry by entry, as its people would. */
+/** Drives one fictional case through a bundled framework, entry by entry, as its users would. */
 final class Path {
   static final String REVIEW = "review-1";
   private static final WorkingCalendar CALENDAR = BankHolidays.of("england-and-wales");
@@ -78,7 +78,7 @@ final class Path {
     return new Path(framework);
   }
 
-  /** Somebody holds a post; the person is called as the post. */
+  /** Appoints a holder to each post. The person's id is the post's id. */
   Path post(String... posts) {
     for (String post : posts) {
       String agency = framework.posts().get(post).agency().orElse("the-team");
@@ -103,19 +103,19 @@ final class Path {
     return this;
   }
 
-  /** From here on it is this day, at nine in the morning. */
+  /** Sets the clock to nine in the morning on this day. */
   Path on(String day) {
     now = LocalDate.parse(day).atTime(LocalTime.of(9, 0)).atZone(Civil.LONDON).toInstant();
     return this;
   }
 
-  /** From here on it is this much later. */
+  /** Advances the clock. */
   Path later(Duration by) {
     now = now.plus(by);
     return this;
   }
 
-  /** From here on this person acts. */
+  /** Sets the acting user. */
   Path by(String person) {
     who = new PersonId(person);
     basis = Basis.ACT;
@@ -124,7 +124,7 @@ final class Path {
     return this;
   }
 
-  /** The next entries are reports of what happened on this day. */
+  /** Makes the next entries reports of what happened on this day. */
   Path reporting(String day) {
     basis = Basis.REPORT;
     happened = Optional.of(new On(LocalDate.parse(day)));
@@ -150,7 +150,7 @@ final class Path {
     return new History(List.of(framework));
   }
 
-  /** What the engine says to these happenings; admitted ones are written. */
+  /** Submits the events to the engine and appends them if they are accepted. */
   Ruling asks(Happening... what) {
     Ruling ruling = Engine.admit(caseFile(), proposal(List.of(what)));
     if (ruling instanceof Ruling.Admitted admitted) {
@@ -159,7 +159,7 @@ final class Path {
     return ruling;
   }
 
-  /** These happenings are admitted; a refusal fails the test with its reasons. */
+  /** Submits the events and fails the test, with the reasons, if they are refused. */
   Path does(Happening... what) {
     Ruling ruling = asks(what);
     if (ruling instanceof Ruling.Refused refused) {
@@ -168,7 +168,7 @@ final class Path {
     return this;
   }
 
-  /** These happenings are refused, for these reasons in words. */
+  /** Asserts that the events are refused and returns the reasons as text. */
   String refused(Happening... what) {
     Ruling ruling = asks(what);
     if (ruling instanceof Ruling.Refused refused) {
@@ -211,7 +211,7 @@ final class Path {
     return new Happening.StepDone(REVIEW, step, Optional.of(agency), Optional.of(answer), Map.of());
   }
 
-  /** An involved agency returns what it holds. */
+  /** Creates an involved agency's return. */
   Happening returns(String step, String agency, Map<String, Value> answers) {
     return new Happening.StepDone(
         REVIEW, step, Optional.of(agency), Optional.of("return"), answers);
@@ -222,8 +222,8 @@ final class Path {
   }
 
   /**
-   * A meeting of a body with this step on its agenda and these people present as members, the first
-   * of them in the chair.
+   * Holds a meeting of a body with this step on its agenda and these people present as members. The
+   * first one chairs.
    */
   String meeting(String body, String step, String... present) {
     String meeting = "m" + ++items;
@@ -304,7 +304,7 @@ final class Path {
     return review().step(id).orElseThrow();
   }
 
-  /** The last day on which this rule's limit is in time. */
+  /** Returns the last day of this rule's time limit. */
   String due(String rule) {
     return review().due().stream()
         .filter(d -> d.rule().id().value().equals(rule))

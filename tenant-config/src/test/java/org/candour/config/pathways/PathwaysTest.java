@@ -18,8 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The framework stands in {@code pathways.yaml}, with what its partnership expects of it. */
-@DisplayName("The paths of an invented partnership")
+/** The framework and its examples are in {@code pathways.yaml}. */
+@DisplayName("The pathways of a fictional partnership")
 class PathwaysTest {
   private static final ReadFramework READING = new FrameworkReader().read(text());
 

@@ -36,7 +36,7 @@ class PlainPolicyTest {
     return PlainPolicy.of(Catalogue.framework(new PartnershipId(partnership)));
   }
 
-  /** Every statement of a chapter, with its topic, on one line. */
+  /** Returns every statement of a chapter with its topic, one per line. */
   private static List<String> said(String partnership, String chapter) {
     return chapters(of(partnership).chapters().stream())
         .filter(c -> c.id().equals(chapter))

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Bends a framework in one place and compares it with the straight one, sentence by sentence. */
-@DisplayName("Whatever is changed in a framework, before and now read differently")
+/** Mutates a framework in one place and compares it with the original, sentence by sentence. */
+@DisplayName("Every change to a framework shows in the comparison of versions")
 class ChangesAreToldTest {
   private static final int SAMPLE = 12;
   private static final long SEED = 20260318L;

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A fifth framework, of rules that none of the four has: it has to load as data alone, and its own
- * examples have to bite like theirs.
+ * Uses a fifth framework, with rules that none of the four bundled ones has. It must load as data
+ * alone, and its examples must catch mutations as theirs do.
  */
 @Tag("thorough")
-@DisplayName("An invented framework whose rules differ in kind from all the others")
+@DisplayName("A fictional framework whose rules differ in kind from all the others")
 class InventedFrameworkTest {
   private static final PartnershipId ID = Catalogue.example();
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));
@@ -55,14 +55,14 @@ class InventedFrameworkTest {
   @Test
   void proves_every_rule_that_refuses_or_warns() {
     Framework framework = Catalogue.framework(ID);
-    // without its rule there is no review left to play
+    // without its rule there is no review left to run
     Set<Rule> ofReviews =
         framework.reviews().values().stream().map(ReviewType::rule).collect(Collectors.toSet());
     Set<String> rules =
         framework.rules().values().stream()
             .filter(rule -> rule.level() != Enforcement.INFORM && !ofReviews.contains(rule))
             .map(rule -> rule.id().value())
-            .filter(id -> !id.startsWith("FM-N-")) // no example plays the years after a case
+            .filter(id -> !id.startsWith("FM-N-")) // no example covers the years after a case
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> not = new TreeSet<>();
     Proofs.of(ID)

@@ -25,19 +25,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@code -Dcandour.proof=whole} prints what is carried by topic and kind, lists what is missing,
- * and bends every place; without it a seeded sample of places is bent. {@code -Dcandour.proof.of=}
- * the code of one partnership leaves the others out.
+ * Measures the rule coverage and mutation score of the bundled frameworks' examples.
+ *
+ * <p>By default a seeded sample of positions is mutated. {@code -Dcandour.proof=whole} mutates
+ * every position, prints coverage by topic and kind, and lists the gaps. Setting {@code
+ * -Dcandour.proof.of=} to a partnership's code limits the run to that partnership.
  */
 @Tag("thorough")
-@DisplayName("What the shipped frameworks' examples prove")
+@DisplayName("Coverage of the bundled frameworks' examples")
 class ProofTest {
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));
   private static final int SAMPLE = 15;
   private static final String ONLY = System.getProperty("candour.proof.of", "");
   private static final long SEED = 20260302L;
 
-  /** The share of bent places that has to be noticed, in hundredths. */
+  /** The percentage of mutations that must be detected. */
   private static final int FLOOR = 85;
 
   static Stream<PartnershipId> shipped() {
@@ -51,7 +53,7 @@ class ProofTest {
     assertEquals(List.of(), Proofs.of(partnership).failing().stream().map(Result::words).toList());
   }
 
-  /** Cases that began under an earlier version go on by it. */
+  /** Cases that began under an earlier version still use it. */
   @ParameterizedTest
   @MethodSource("shipped")
   void every_example_of_an_earlier_version_holds(PartnershipId partnership) {
@@ -68,7 +70,7 @@ class ProofTest {
     }
   }
 
-  /** What is still open is listed by id, so that the list can only be shortened knowingly. */
+  /** Uncovered rules are listed by id, so that any change to the list is deliberate. */
   @ParameterizedTest
   @MethodSource("shipped")
   void carries_every_rule_that_is_enforced_or_worked_out_but_those_listed_as_open(

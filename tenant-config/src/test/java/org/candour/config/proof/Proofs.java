@@ -9,7 +9,7 @@ import org.candour.config.tree.Yaml;
 import org.candour.framework.Framework;
 import org.candour.tenancy.PartnershipId;
 
-/** The proofs of what is shipped. To make one is to play every example, so each is made once. */
+/** Caches the rule coverage of each bundled framework, because computing it runs every example. */
 final class Proofs {
   private static final Map<PartnershipId, Proof> MADE = new ConcurrentHashMap<>();
 

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Bends a framework in one place and looks whether its plain words change: a limit, a seat, a limb
- * of a test or an option that no sentence speaks of would not be noticed. {@code
- * -Dcandour.proof=whole} bends every place.
+ * Mutates a framework in one place and checks that its plain-English description changes, which
+ * exposes any limit, seat, sub-condition or option that no sentence mentions. {@code
+ * -Dcandour.proof=whole} mutates every position.
  */
 @Tag("thorough")
 @Tag("long")
-@DisplayName("Whatever is changed in a framework, its plain words change")
+@DisplayName("Every change to a framework changes its plain-English description")
 class SaidInPlainWordsTest {
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));
   private static final int SAMPLE = 60;
@@ -62,7 +62,10 @@ class SaidInPlainWordsTest {
     assertEquals(List.of(), silent);
   }
 
-  /** Without the rules that nothing carries: one that lost its place would be listed there. */
+  /**
+   * Returns the description without the list of unenforced rules, which would also change when a
+   * mutation detaches a rule.
+   */
   private static String words(Framework framework) {
     PlainPolicy all = PlainPolicy.of(framework);
     return Markdown.of(

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.candour.config.proof.Proof.Carried;
 import org.candour.tenancy.PartnershipId;
 
-/** Prints what is carried, by topic and kind, and what is missing. */
+/** Prints rule coverage by topic and kind, and the gaps. */
 final class Summary {
   private Summary() {}
 

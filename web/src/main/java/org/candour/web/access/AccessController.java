@@ -32,8 +32,9 @@ import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may open a case, for those who answer requests and those who declare conflicts of others; and
- * for the contact of an agency, who says there who else answers for it.
+ * The page that manages access to a case. It is for users who answer access requests or record
+ * others' conflicts of interest, and for an agency's contact to name who else responds for the
+ * agency.
  */
 @Path("p/{partnership}/cases/{reference}/access")
 @Controller
@@ -59,9 +60,7 @@ public class AccessController {
     return show(200, caller, Submitted.nothing(), List.of(), Done.words(done));
   }
 
-  /**
-   * The forms stand on the page; their own addresses lead there, if it is there for whoever asks.
-   */
+  /** Redirects a GET on a form's action URL to the page, provided that the caller may see it. */
   @GET
   @Path(FORMS)
   public Response form(@Context UriInfo asked, @Context SecurityContext security) {
@@ -74,7 +73,7 @@ public class AccessController {
         .build();
   }
 
-  /** One answer, or one conflict of interest. */
+  /** Handles one submitted form, such as a response to a request or a conflict of interest. */
   @POST
   @Path(FORMS)
   public Response say(

@@ -14,17 +14,17 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
 /**
- * One thing said about who opens a case. The fields of a person's request bear their id, since
- * there may be several on the page.
+ * A submitted change to who has access to a case. The fields of an access request include the
+ * person's id, because the page can list several requests.
  */
 record AccessForm(String what, Submitted said) {
   static final String UNTIL = "until-";
   static final String REASON = "reason";
 
-  /** Somebody is to be the contact of an agency. */
+  /** The action that makes a person an agency's contact. */
   static final String CONTACT = "contact";
 
-  /** Somebody else answers for an agency. */
+  /** The action that adds another representative of an agency. */
   static final String ANSWERS = "answers";
 
   private static final String NO_LONGER = "no-longer";
@@ -37,7 +37,7 @@ record AccessForm(String what, Submitted said) {
     return UNTIL + said.text("person");
   }
 
-  /** The field in which somebody is chosen: each agency has fields of its own. */
+  /** Returns the name of the field that selects a person. Each agency has its own fields. */
   private String chosen() {
     return ofAgency() ? what + "-" + said.text("agency") : "person";
   }
@@ -57,7 +57,7 @@ record AccessForm(String what, Submitted said) {
     return wrong;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     boolean day = what.equals("give") && reason.field().filter("until"::equals).isPresent();
     return FieldError.of(
@@ -69,12 +69,12 @@ record AccessForm(String what, Submitted said) {
     return what.equals(CONTACT) || what.equals(ANSWERS);
   }
 
-  /** Whether it answers a request, or takes back what was given. */
+  /** Whether the form answers an access request or revokes granted access. */
   boolean isAnswer() {
     return what.equals("give") || what.equals("refuse") || what.equals("end");
   }
 
-  /** Once {@link #wrong()} has nothing to say. */
+  /** Builds the command. Call only after {@link #wrong()} has returned no errors. */
   Command.OnAccess command() {
     PersonId person = person().orElseThrow();
     String reason = said.text(REASON);

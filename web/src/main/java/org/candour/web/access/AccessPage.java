@@ -11,9 +11,9 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Submitted;
 
 /**
- * Who may open a case, as its page shows it.
+ * View model of the page that shows who has access to a case.
  *
- * @param people who else is known to the partnership, of whom a conflict of interest may be
+ * @param people the other people known to the partnership, for whom a conflict of interest can be
  *     declared
  */
 public record AccessPage(
@@ -33,11 +33,11 @@ public record AccessPage(
     String personError,
     String key,
     ErrorSummary wrong) {
-  /** Somebody for whom it opens; whether on request, which may be taken back. */
+  /** A person with access. Access that was granted on request can be revoked. */
   public record Reader(
       String person, String name, String capacity, List<String> grounds, boolean onRequest) {}
 
-  /** Somebody who asked. */
+  /** A pending access request. */
   public record Request(
       String person,
       String name,
@@ -48,10 +48,10 @@ public record AccessPage(
       Parts parts,
       String error) {}
 
-  /** Somebody it is kept from. */
+  /** A person excluded from the case. */
   public record Excluded(String person, String name, String since) {}
 
-  /** Somebody who may be chosen. */
+  /** An option in the person selector. */
   public record Person(String value, String label, boolean picked) {}
 
   static AccessPage of(AccessView view, String address, Submitted said, List<FieldError> wrong) {

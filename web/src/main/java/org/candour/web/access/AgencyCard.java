@@ -11,15 +11,15 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 
 /**
- * Who answers for one agency in a case.
+ * The people who represent one agency in a case.
  *
- * @param standIns what holds as long as no contact is set; empty when one is
- * @param choices where its contact is chosen, by the business unit alone, and who else answers
+ * @param standIns text saying who has access until a contact is set; empty once one is set
+ * @param choices the selectors for the contact (business unit only) and for other representatives
  */
 public record AgencyCard(
     String agency, String name, List<Person> people, String standIns, List<Choice> choices) {
 
-  /** Somebody who was named. */
+  /** A named representative. */
   public record Person(
       String person,
       String name,
@@ -29,7 +29,7 @@ public record AgencyCard(
       boolean ends,
       String reach) {}
 
-  /** Where somebody of the agency is chosen. */
+  /** A selector of the agency's people. */
   public record Choice(
       String what, String id, String label, String button, List<Pick> people, String error) {}
 
@@ -58,14 +58,14 @@ public record AgencyCard(
             .toList());
   }
 
-  /** Their telephone, and who covers for them today. */
+  /** Returns the person's telephone number and who covers for them today. */
   private static String reach(Answering one) {
     return Stream.concat(
             one.telephone().stream(), one.cover().map(its -> Sentence.start(its.words())).stream())
         .collect(Collectors.joining(". "));
   }
 
-  /** Somebody who answers for it already may become its contact. */
+  /** Returns the candidates for contact, including existing representatives. */
   private static List<Answering> candidates(AgencyAnswers its) {
     return Stream.concat(
             its.named().stream().filter(p -> !p.contact() && !p.left()), its.others().stream())

@@ -30,8 +30,8 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
 /**
- * Asking to open a case, by its reference. What it answers does not depend on whether there is such
- * a case.
+ * Handles a request for access to a case, identified by its reference. The response does not reveal
+ * whether the case exists.
  */
 @Path("p/{partnership}/ask-access")
 @Controller

@@ -2,7 +2,7 @@ package org.candour.web.access;
 
 import org.candour.web.form.ErrorSummary;
 
-/** The form that asks to open a case. */
+/** View model of the form that requests access to a case. */
 public record AskPage(
     String action, String back, String reference, String reason, String key, ErrorSummary wrong) {
   static final String REFERENCE = "reference";

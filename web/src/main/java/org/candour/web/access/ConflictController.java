@@ -27,7 +27,7 @@ import org.candour.web.shared.Done;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Somebody declares a conflict of interest of their own. The case is closed to them by that. */
+/** Lets users declare their own conflict of interest, which removes their access to the case. */
 @Path("p/{partnership}/cases/{reference}/conflict")
 @Controller
 @RequestScoped

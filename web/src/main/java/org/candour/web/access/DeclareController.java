@@ -28,7 +28,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** What somebody declares before anything of a case is shown to them. */
+/** Collects the declarations that a user must make before any part of a case is shown. */
 @Path("p/{partnership}/cases/{reference}/declare")
 @Controller
 @RequestScoped

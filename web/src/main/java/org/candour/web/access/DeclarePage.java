@@ -11,10 +11,10 @@ import org.candour.web.form.FieldError;
 import org.candour.web.shared.ReasonView;
 
 /**
- * What is declared before anything of a case is shown.
+ * View model of the declarations required before a case is shown.
  *
- * @param reviews the types of its reviews, and who referred: enough to know whether one has a
- *     conflict of interest in it
+ * @param reviews each review's type and referring agency, which is enough for the user to recognise
+ *     a conflict of interest
  */
 public record DeclarePage(
     String caseTitle,
@@ -25,7 +25,7 @@ public record DeclarePage(
     String error,
     String key,
     ErrorSummary wrong) {
-  /** One of them. */
+  /** One declaration. */
   public record Item(String id, String says, ReasonView rule) {}
 
   static DeclarePage of(CaseView view, Caller caller, List<FieldError> wrong) {

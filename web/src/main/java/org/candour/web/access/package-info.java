@@ -1,4 +1,7 @@
-/** Who may open a case: asking, answering, declaring. Imports shared, form, cases and casework. */
+/**
+ * Pages for access to a case: requests, responses and declarations. Depends on the shared web, form
+ * and case page code and on the application layer.
+ */
 @NullMarked
 package org.candour.web.access;
 

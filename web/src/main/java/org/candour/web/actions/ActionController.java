@@ -37,7 +37,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** One action: how it stands, for its owner to report on, and for the business unit to keep. */
+/** The page of one action, where its owner reports progress and the business unit manages it. */
 @Path("p/{partnership}/cases/{reference}/actions/{number: \\d{1,9}}")
 @Controller
 @RequestScoped
@@ -61,7 +61,7 @@ public class ActionController {
     return show(200, open(security), Submitted.nothing(), List.of(), done);
   }
 
-  /** {@code do} says whether it is reported on, accepted, opened again or changed. */
+  /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
   @POST
   @AtMost(SentForm.NARRATIVES)
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {

@@ -13,7 +13,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
-/** What is sent about one action. */
+/** The submitted form for one action. */
 record ActionForm(String action, Submitted said) {
   static final String DO = "do";
   static final String PROGRESS = "progress";
@@ -54,7 +54,7 @@ record ActionForm(String action, Submitted said) {
     return new Command.ReportAction(action, progress().orElseThrow(), said.text(TEXT));
   }
 
-  /** What the business unit asks; nothing where it is none that a page of ours offers. */
+  /** Returns the business unit's command, or empty if the form names no supported operation. */
   Optional<Command.OnCase> command() {
     return switch (said.text(DO)) {
       case "accept" -> Optional.of(new Command.AnswerAction(action, true, Optional.empty()));

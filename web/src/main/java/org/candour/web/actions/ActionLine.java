@@ -9,12 +9,12 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Badge;
 
 /**
- * An action on one line.
+ * A one-line summary of an action.
  *
- * @param owner the agency, and who of it
- * @param progress what was said of it last; empty where nothing was
- * @param changed what was done and has changed by it; empty until that is reported
- * @param recommendation the one that it answers; empty for none
+ * @param owner the agency and the person responsible
+ * @param progress the latest progress report; empty if there is none
+ * @param changed what was done and what changed as a result; empty until reported
+ * @param recommendation the recommendation that the action addresses; empty if there is none
  */
 public record ActionLine(
     String name,

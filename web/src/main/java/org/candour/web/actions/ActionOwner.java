@@ -9,13 +9,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.web.form.Question.Pick;
 
 /**
- * Whose an action is, as one field of a form has it: an agency, or somebody of it.
+ * An action's owner as encoded in one form field: an agency, or a person in that agency.
  *
- * @param agency empty where nothing was chosen
+ * @param agency empty if nothing was selected
  */
 record ActionOwner(String agency, Optional<PersonId> person) {
 
-  /** Reads {@code police} or {@code police/mo}. */
+  /** Parses {@code police} or {@code police/mo}. */
   static ActionOwner read(String sent) {
     int end = sent.indexOf('/');
     return end < 0
@@ -23,15 +23,15 @@ record ActionOwner(String agency, Optional<PersonId> person) {
         : new ActionOwner(sent.substring(0, end), PersonId.of(sent.substring(end + 1)));
   }
 
-  /** As it is sent. */
+  /** Encodes an owner as a form value. */
   static String code(String agency, Optional<PersonId> person) {
     return agency + person.map(who -> "/" + who.value()).orElse("");
   }
 
-  /** An agency with its people. */
+  /** An option group: an agency and its people. */
   public record Group(String label, List<Pick> picks) {}
 
-  /** All that may be chosen. */
+  /** Returns all owner options, grouped by agency. */
   static List<Group> groups(List<AgencyAnswers> agencies, String picked) {
     return agencies.stream().map(its -> group(its, picked)).toList();
   }

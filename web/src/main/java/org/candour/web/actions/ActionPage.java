@@ -15,16 +15,16 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Addresses;
 
 /**
- * One action.
+ * View model of one action.
  *
- * @param came what it came from
- * @param said what was reported and answered, the newest first
- * @param progress how far it may have come; none for those who do not report on it
- * @param accepts whether whoever looks has to look at what was reported
- * @param reopens whether they may open it again
- * @param owners who may have it instead; none for those who do not change it
- * @param evidence what the files attached to it are called
- * @param files where more is attached; empty where the case does not open
+ * @param came the origin of the action
+ * @param said the reports and responses, newest first
+ * @param progress the progress options; empty for users who cannot report on the action
+ * @param accepts whether a report is waiting for the user to review it
+ * @param reopens whether the user may reopen the action
+ * @param owners the options for a new owner; empty for users who cannot change the action
+ * @param evidence the names of the attached files
+ * @param files the URL for attaching files; empty if the user has no access to the case
  */
 public record ActionPage(
     ActionLine line,
@@ -43,7 +43,7 @@ public record ActionPage(
     String key,
     ErrorSummary wrong) {
 
-  /** What somebody reported or answered. */
+  /** A report or a response to one. */
   public record Said(String came, String when, String by, String text) {}
 
   static ActionPage of(

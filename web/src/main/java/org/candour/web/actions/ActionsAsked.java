@@ -4,7 +4,7 @@ import org.candour.casework.actions.ActionsWanted;
 import org.candour.casework.actions.ActionsWanted.Which;
 import org.candour.web.shared.Addresses;
 
-/** Which actions an address asks for. */
+/** Converts between query parameters and the filter of the action list. */
 final class ActionsAsked {
   private static final int LONGEST = 200;
 
@@ -21,7 +21,7 @@ final class ActionsAsked {
             : wanted.substring(0, wanted.offsetByCodePoints(0, LONGEST)));
   }
 
-  /** The same as the end of an address. */
+  /** Formats the filter as a query string. */
   static String query(ActionsWanted wanted) {
     return "?agency="
         + Addresses.encoded(wanted.agency())

@@ -30,7 +30,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** Actions over all cases, and the same for a board, to be printed. */
+/** Lists actions across all cases, and as a printable report for a board. */
 @Path("p/{partnership}/actions")
 @Controller
 @RequestScoped
@@ -75,7 +75,7 @@ public class ActionsController {
             Civil.dayOf(casework.now())));
   }
 
-  /** Everybody who is late is reminded, case by case. */
+  /** Sends reminders for all overdue actions, with one command per case. */
   @POST
   public Response remind(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     Caller caller = callers.enter(partnership, security);
@@ -99,7 +99,9 @@ public class ActionsController {
         ActionsPage.base(caller) + "?which=" + ActionsWanted.Which.OVERDUE.code(), Done.REMINDED);
   }
 
-  /** A second press is no second reminder in any of the cases. */
+  /**
+   * Derives an idempotency key for each case, so that submitting twice sends no second reminder.
+   */
   private static Terms terms(Submitted said, String reference) {
     return new Terms(
         Basis.ACT,
@@ -109,7 +111,7 @@ public class ActionsController {
         said.key().map(key -> key + "-" + reference));
   }
 
-  /** All of them on one page, by recommendation. */
+  /** Shows all matching actions on one page, grouped by recommendation. */
   @GET
   @Path("board")
   public Response board(@Context SecurityContext security) {

@@ -14,7 +14,10 @@ import org.candour.casework.Casework;
 import org.candour.edge.ListAnswer;
 import org.candour.web.shared.PageCallers;
 
-/** Actions over all cases as a spreadsheet. No page, so no controller. */
+/**
+ * Downloads the actions across all cases as a spreadsheet. It renders no page, so it is not an MVC
+ * controller.
+ */
 @Path("p/{partnership}/actions/file")
 @RequestScoped
 public class ActionsDownload {

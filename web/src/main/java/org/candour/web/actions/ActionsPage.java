@@ -16,11 +16,11 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
 
 /**
- * Actions over all cases.
+ * View model of the action list across all cases.
  *
- * @param board where the same is for a board
- * @param sheet where it is had as a spreadsheet
- * @param reminds whether whoever looks may remind those who are late
+ * @param board the URL of the board report for the same filter
+ * @param sheet the URL of the spreadsheet download
+ * @param reminds whether the user may send reminders for overdue actions
  */
 public record ActionsPage(
     String action,

@@ -16,23 +16,23 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
 /**
- * A recommendation and several actions at once. The page has room for so many; those that are left
- * empty are none.
+ * The submitted form that adds a recommendation and several actions at once. It has a fixed number
+ * of slots, and empty slots are ignored.
  */
 record AgreeForm(Submitted said) {
   static final String RECOMMENDATION = "recommendation";
   static final String RECOMMENDS = "recommends";
 
-  /** The review that they came from, and after a slash the step. */
+  /** The field that holds the source review, optionally followed by a slash and the step. */
   static final String FROM = "from";
 
-  /** Before the number of the action. */
+  /** A field name prefix, followed by the slot number. */
   static final String WHAT = "what-";
 
   static final String OWNER = "owner-";
   static final String BY = "by-";
 
-  /** So many are shown at once. */
+  /** The number of action slots on the page. */
   static final int ROOM = 6;
 
   private boolean filled(int number) {
@@ -98,7 +98,10 @@ record AgreeForm(Submitted said) {
         .map(day -> new Agreed(said.text(WHAT + number), owner.agency(), owner.person(), day));
   }
 
-  /** What the engine says against it, at the first action that it can be about. */
+  /**
+   * Maps a refusal reason from the engine to a field. A reason about an action is shown on the
+   * first filled slot.
+   */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     int first = numbers().findFirst().orElse(1);

@@ -18,11 +18,11 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
 /**
- * The page on which recommendations and actions are added.
+ * View model of the page that adds recommendations and actions.
  *
- * @param from the reviews, each with what was done in it
- * @param recommendations those that are there already
- * @param actions room for several
+ * @param from the possible sources: each review and its completed steps
+ * @param recommendations the existing recommendations
+ * @param actions the action slots
  */
 public record AgreePage(
     String caseTitle,
@@ -35,11 +35,11 @@ public record AgreePage(
     TermsFields terms,
     ErrorSummary wrong) {
 
-  /** Room for one action. */
+  /** The slot for one action. */
   public record Entry(
       int number, boolean shown, String what, List<ActionOwner.Group> owners, Question.Parts by) {}
 
-  /** Those that wait in a fold. */
+  /** Returns the slots that are initially collapsed. */
   public List<Entry> more() {
     return actions.stream().filter(one -> !one.shown()).toList();
   }
@@ -84,7 +84,9 @@ public record AgreePage(
         said.is(AgreeForm.RECOMMENDATION, one.recommendation()));
   }
 
-  /** The newest review first, by hand, and then what was done in it. */
+  /**
+   * Lists the sources, newest review first: the review itself, then each of its completed steps.
+   */
   private static List<Pick> from(CaseView view, Submitted said) {
     List<Pick> all = new ArrayList<>();
     List<ReviewStanding> reviews = new ArrayList<>(view.assessment().reviews());

@@ -11,16 +11,17 @@ import org.candour.casework.request.Caller;
 import org.candour.time.Civil;
 
 /**
- * Actions as a board reads them: each recommendation with what is done about it, and what changed.
+ * View model of the action report for a board: each recommendation with its actions and what
+ * changed.
  *
- * @param says how many there are, and of which day
+ * @param says a summary with the number of actions and the report date
  */
 public record BoardPage(String name, String says, List<Part> parts, String sheet) {
 
   /**
-   * What is done about one recommendation of a case.
+   * The actions for one recommendation of a case.
    *
-   * @param recommendation empty for actions that answer none
+   * @param recommendation empty for actions that address no recommendation
    */
   public record Part(String from, String recommendation, List<ActionLine> actions) {}
 

@@ -30,7 +30,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** What the reviews of a case recommend, each with its actions, and how more are added. */
+/** Shows a case's recommendations with their actions, and lets the business unit add more. */
 @Path("p/{partnership}/cases/{reference}/actions")
 @Controller
 @RequestScoped
@@ -58,7 +58,7 @@ public class PlanController {
             Civil.dayOf(casework.now())));
   }
 
-  /** Answers one that is there already where a recommendation is named. */
+  /** Shows the form, preselecting an existing recommendation if the query names one. */
   @GET
   @Path("add")
   public Response form(
@@ -106,7 +106,10 @@ public class PlanController {
     return callers.openCase(partnership, reference, security);
   }
 
-  /** To everybody else that page is not there. */
+  /**
+   * Loads the case for the business unit. Responds with 404 to other users, and if the case has no
+   * review.
+   */
   private CaseView keeper(SecurityContext security) {
     CaseView view = open(security);
     if (!view.caller().runs() || view.assessment().reviews().isEmpty()) {

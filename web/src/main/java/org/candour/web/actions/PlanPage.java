@@ -10,18 +10,19 @@ import org.candour.engine.actions.ActionPlan;
 import org.candour.web.cases.CaseHead;
 
 /**
- * Each recommendation of a case with its actions, and below them those that answer none.
+ * View model of a case's action plan: each recommendation with its actions, then the actions that
+ * address none.
  *
- * @param told who is to be told of it by the policy
- * @param add where more are added; empty for those who add none
+ * @param told the parties that the policy requires to be notified of the plan
+ * @param add the URL for adding more; empty if the user may not add any
  */
 public record PlanPage(CaseHead head, List<Part> parts, List<PolicyChain.Told> told, String add) {
 
   /**
    * A recommendation with its actions.
    *
-   * @param title empty for actions that answer none
-   * @param add where one more action is added to it; empty for those who add none
+   * @param title empty for actions that address no recommendation
+   * @param add the URL for adding an action to it; empty if the user may not add any
    */
   public record Part(String title, String text, List<ActionLine> actions, String add) {}
 

@@ -8,17 +8,17 @@ import org.candour.pathway.Step;
 import org.candour.rule.Sentence;
 
 /**
- * Who is to be told of a plan by the policy: the duties that come right after the steps from which
- * recommendations and actions came, and tell somebody.
+ * Lists whom the policy requires to be notified of an action plan. These are the notification
+ * duties that directly follow the steps from which the recommendations and actions came.
  */
 final class PolicyChain {
   private PolicyChain() {}
 
   /**
-   * A duty that passes the plan on.
+   * A duty to pass the plan on.
    *
-   * @param whom who is told
-   * @param state when it was done, or that it is still to be done
+   * @param whom the recipients
+   * @param state when it was done, or that it is outstanding
    */
   public record Told(String name, String whom, String owner, String state, String rule) {}
 

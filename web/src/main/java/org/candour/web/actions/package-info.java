@@ -1,4 +1,7 @@
-/** Pages about what is to change after reviews: in a case, one by one, and over all cases. */
+/**
+ * Pages for the actions that follow from reviews: a case's action plan, a single action, and the
+ * list across all cases.
+ */
 @NullMarked
 package org.candour.web.actions;
 

@@ -9,7 +9,7 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 
-/** Where the pages about closed days are, and how they word them. */
+/** URLs, page layouts and date formatting for the closed-day pages. */
 final class CalendarAddress {
   static final String TITLE = "Closed days";
 
@@ -27,7 +27,7 @@ final class CalendarAddress {
     return all(caller) + Addresses.of(Long.toString(place));
   }
 
-  /** Where a second person is appointed; empty where there is one. */
+  /** Returns the URL for appointing a second approver, or empty if there already is one. */
   static String appointing(ClosureView view, Caller caller) {
     return view.alone() ? Addresses.of("p", caller.who().partnership().value(), "people") : "";
   }
@@ -40,7 +40,7 @@ final class CalendarAddress {
     return page(caller, title).under(Link.to(TITLE, all(caller)));
   }
 
-  /** 24 December 2026, or a period of such days. */
+  /** Formats a day, such as 24 December 2026, or a range of days. */
   static String days(LocalDate from, LocalDate until) {
     return from.equals(until) ? Civil.words(from) : Civil.words(from) + " to " + Civil.words(until);
   }

@@ -18,7 +18,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The days on which a partnership does not work. */
+/** Lists a partnership's non-working days. */
 @Path("p/{partnership}/calendar")
 @Controller
 @RequestScoped

@@ -9,15 +9,15 @@ import org.candour.journal.Stamp;
 import org.candour.time.Civil;
 
 /**
- * The days on which a partnership does not work.
+ * View model of a partnership's non-working days.
  *
- * @param close where a day is closed; empty for those who may not
- * @param waiting what a second person has to answer
- * @param appointing where one is appointed; empty where there is one
- * @param ahead what is closed from today on, the soonest first
- * @param past what was closed before, the latest first
- * @param holidays the bank holidays of a year ahead
- * @param known up to when they are published
+ * @param close the URL for closing a day; empty if the user may not
+ * @param waiting the changes that await a second person's approval
+ * @param appointing the URL for appointing a second approver; empty if there already is one
+ * @param ahead closures from today onwards, soonest first
+ * @param past earlier closures, latest first
+ * @param holidays the bank holidays of the next year
+ * @param known the date up to which bank holidays are published
  */
 public record CalendarPage(
     String close,
@@ -28,14 +28,13 @@ public record CalendarPage(
     List<Holiday> holidays,
     String known) {
   /**
-   * A day or a period.
+   * A closed day or period.
    *
-   * @param by who entered what this says of it, and when
-   * @param href where it is taken back or answered; empty for those who may not
+   * @param by who recorded the closure or its pending change, and when
+   * @param href the URL for withdrawing or approving it; empty if the user may not
    */
   public record Row(String days, String name, String by, String href, boolean opens) {}
 
-  /** A bank holiday. */
   public record Holiday(String day, String name) {}
 
   static CalendarPage of(ClosureView view, Caller caller) {

@@ -31,7 +31,7 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Closing a day or a period. Which dates move is shown before any does. */
+/** Closes a day or a period, after a preview of the deadlines that would move. */
 @Path("p/{partnership}/calendar/close")
 @Controller
 @RequestScoped
@@ -89,7 +89,7 @@ public class CloseController {
     return ask(status, form, reasons.stream().map(CloseForm::wrong).toList());
   }
 
-  /** Who may not close days does not find the page. */
+  /** Resolves the caller, responding with 404 if they may not close days. */
   private Caller enter(SecurityContext security) {
     Caller caller = callers.enter(partnership, security);
     if (!caller.runs()) {

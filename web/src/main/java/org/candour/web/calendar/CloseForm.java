@@ -16,7 +16,7 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Submitted;
 import org.candour.web.shared.Link;
 
-/** A day or a period that is to be closed. Without a last day it is one day. */
+/** The submitted day or period to close. Without a last day it covers a single day. */
 record CloseForm(Caller caller, Submitted said) {
   private static final String FROM = "from";
   private static final String UNTIL = "until";
@@ -42,24 +42,24 @@ record CloseForm(Caller caller, Submitted said) {
     return wrong;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   static FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(reason, List.of(FROM, UNTIL, NAME).contains(field) ? field : "");
   }
 
-  /** Once {@link #wrong} has nothing to say. */
+  /** Builds the command. Call only after {@link #wrong} has returned no errors. */
   Command.CloseDays command() {
     LocalDate from = day(FROM).orElseThrow();
     return new Command.CloseDays(from, day(UNTIL).orElse(from), said.text(NAME));
   }
 
-  /** The questions. */
+  /** Builds the input page. */
   ClosePage page(List<FieldError> wrong) {
     return page("", false, List.of(), ForetoldPart.none(), wrong);
   }
 
-  /** What would move, to be looked at before it counts. */
+  /** Builds the preview of the deadlines that would move. */
   ClosePage page(Foretold foretold, List<Link> meetings) {
     return page(
         CalendarAddress.days(foretold.from(), foretold.until()),

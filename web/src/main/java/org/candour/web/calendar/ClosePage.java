@@ -7,12 +7,12 @@ import org.candour.web.form.Submitted.Carried;
 import org.candour.web.shared.Link;
 
 /**
- * The form that closes a day or a period, and what would move with it.
+ * View model of the form that closes a day or a period, and of its preview.
  *
- * @param days what is to be closed, in words
- * @param second whether a second person has to agree
- * @param meetings that are called for these days
- * @param moves empty while the days are still asked for
+ * @param days the days to close, formatted
+ * @param second whether a second person must approve
+ * @param meetings the meetings scheduled on these days
+ * @param moves the effect on deadlines; empty before the preview
  */
 public record ClosePage(
     String action,

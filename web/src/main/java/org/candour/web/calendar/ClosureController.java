@@ -34,7 +34,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** One closure: taking it back, or answering as the second person. */
+/** Withdraws a closure, or records the second person's approval or refusal. */
 @Path("p/{partnership}/calendar/{place: \\d{1,9}}")
 @Controller
 @RequestScoped

@@ -13,15 +13,15 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
 /**
- * One closure, to be taken back or answered as the second person.
+ * View model of a closure that is to be withdrawn or approved.
  *
- * @param days in words
- * @param by who entered what is asked here, and when
- * @param opens whether the days would be open again
- * @param waits whether it waits for a second person
- * @param theirs whether who looks entered it, so that somebody else has to agree
- * @param second whether taking it back takes a second person
- * @param appointing where one is appointed; empty where there is one
+ * @param days the days, formatted
+ * @param by who recorded the closure or its pending change, and when
+ * @param opens whether the days would be reopened
+ * @param waits whether it awaits a second person's approval
+ * @param theirs whether the current user recorded it, so that another user must approve
+ * @param second whether withdrawing it needs a second person
+ * @param appointing the URL for appointing a second approver; empty if there already is one
  */
 public record ClosurePage(
     String action,

@@ -13,33 +13,34 @@ import org.candour.time.Civil;
 import org.candour.web.shared.Addresses;
 
 /**
- * Which dates would move, what needs a look first. Limits that a law sets stand apart.
+ * The deadlines that a closure would move, most important first. Statutory limits are grouped
+ * separately.
  *
- * @param says how many there are, in how many cases
- * @param outOfOrder what would be due only after something that has to wait for it
- * @param unsaid how many of these there are besides
+ * @param says a summary of how many dates move, and in how many cases
+ * @param outOfOrder the steps that would fall due after a step that depends on them
+ * @param unsaid the number of further out-of-order steps that are not listed
  */
 public record ForetoldPart(
     String says, List<OutOfOrderLine> outOfOrder, int unsaid, List<Group> groups) {
-  /** The most dates of one group that a page shows. */
+  /** The most dates shown in one group. */
   private static final int MOST = 50;
 
   /**
-   * Dates to which the same happens.
+   * Dates that are affected in the same way.
    *
-   * @param more how many there are besides
+   * @param more the number of further dates that are not listed
    */
   public record Group(String id, String title, String says, List<Row> rows, int more) {}
 
-  /** Two steps of a case, in a sentence. */
+  /** A sentence about two steps of a case that would be out of order. */
   public record OutOfOrderLine(String reference, String href, String says) {}
 
-  /** Nothing has been reckoned yet. */
+  /** Returns an empty section, for use before the impact is calculated. */
   static ForetoldPart none() {
     return new ForetoldPart("", List.of(), 0, List.of());
   }
 
-  /** One date. */
+  /** One affected deadline. */
   public record Row(
       String reference,
       String href,

@@ -1,4 +1,7 @@
-/** The days that are not worked: closing some, what moves with them, and taking that back. */
+/**
+ * Pages for a partnership's non-working days: closing days, previewing the effect on deadlines, and
+ * reopening them.
+ */
 @NullMarked
 package org.candour.web.calendar;
 

@@ -32,8 +32,8 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The programs that are told when a case changes. For others than the business unit it is not
- * there.
+ * Manages the webhooks ({@code /callbacks}) that notify API clients when a case changes. Responds
+ * with 404 to users outside the business unit.
  */
 @Path("p/{partnership}/callbacks")
 @Controller
@@ -66,7 +66,7 @@ public class CallbacksController {
         callbacks.on(caller.who(), command, TermsFields.terms(said)),
         now ->
             now.made().isPresent()
-                // a secret is shown this once: no address leads to it
+                // A new secret is shown only in this response, so do not redirect.
                 ? show(200, caller, now, Submitted.nothing(), List.of(), RECORDED)
                 : Pages.goTo(
                     CallbacksPage.address(caller),

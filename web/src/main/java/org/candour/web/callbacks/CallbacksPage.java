@@ -19,11 +19,11 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 
 /**
- * The page about other programs.
+ * View model of the webhooks page.
  *
- * @param sends whether this service tells any
- * @param made the server of a program that has a new secret; empty for none
- * @param secret that secret
+ * @param sends whether this installation delivers webhooks
+ * @param made the host of the webhook that has a new secret; empty if there is none
+ * @param secret the new secret
  */
 public record CallbacksPage(
     String action,
@@ -40,27 +40,27 @@ public record CallbacksPage(
   private static final String ADDRESS = "address";
   private static final String KINDS = "kinds";
 
-  /** A program that is told. */
+  /** A registered webhook. */
   public record Program(
       String id, String server, List<String> kinds, String by, String since, boolean silent) {}
 
   /**
-   * What did not get through.
+   * A failed delivery.
    *
-   * @param again what to send again; empty where it is tried by itself
-   * @param next when that is
+   * @param again the change to resend; empty if it will be retried automatically
+   * @param next the time of the next retry
    */
   public record Row(
       String server, String says, Link in, String why, String since, String again, String next) {}
 
-  /** A kind of change to choose. */
+  /** A selectable kind of change. */
   public record Kind(String code, String says, boolean chosen) {}
 
   static String address(Caller caller) {
     return Addresses.of("p", caller.who().partnership().value(), "callbacks");
   }
 
-  /** What was sent. */
+  /** Builds the command from the submitted form. */
   static Command.OnCallbacks command(Submitted said) {
     if (!said.text("renew").isEmpty()) {
       return new Command.RenewCallbackSecret(said.text("renew"));
@@ -119,7 +119,7 @@ public record CallbacksPage(
         its.next().map(Civil::words).orElse(""));
   }
 
-  /** The control that a reason speaks of. */
+  /** Returns the form control that a refusal reason concerns. */
   static String control(Optional<String> field) {
     return field.filter(Set.of(ADDRESS, KINDS)::contains).orElse("");
   }

@@ -1,4 +1,7 @@
-/** The page of the programs that are told of changes. Imports shared, form and casework. */
+/**
+ * The page that manages webhooks. Depends on the shared web and form helpers and on the application
+ * layer.
+ */
 @NullMarked
 package org.candour.web.callbacks;
 

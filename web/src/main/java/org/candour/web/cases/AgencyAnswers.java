@@ -10,12 +10,11 @@ import org.candour.web.shared.Badge;
 import org.candour.wording.FrameworkNames;
 
 /**
- * What each agency that is asked answered. Silence is an answer of none.
+ * A table of the answer from each agency that was asked, including those that have not answered.
  *
- * @param href where agencies are named; empty where every agency is asked
+ * @param href the URL where the agencies are chosen; empty if every agency is asked
  */
 public record AgencyAnswers(String title, String href, List<Row> rows) {
-  /** One agency. */
   public record Row(String agency, Badge badge) {}
 
   static AgencyAnswers ofInvolved(StepStanding standing, Framework framework, String here) {
@@ -26,7 +25,7 @@ public record AgencyAnswers(String title, String href, List<Row> rows) {
     return new AgencyAnswers(standing.step().name(), "", rows(standing, framework));
   }
 
-  /** The agencies that have not answered, by name. */
+  /** Returns the names of the agencies that have not answered. */
   static Stream<String> waiting(StepStanding standing, Framework framework) {
     return standing.agencies().stream()
         .filter(agency -> !standing.byAgency().containsKey(agency))

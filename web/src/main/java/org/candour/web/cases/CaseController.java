@@ -23,7 +23,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** A case and its whole record. */
+/** The pages of a case: its overview, steps, papers, facts, meetings and history. */
 @Path("p/{partnership}/cases/{reference}")
 @Controller
 @RequestScoped
@@ -63,7 +63,7 @@ public class CaseController {
                         .anyMatch(row -> row.reference().equals(other))));
   }
 
-  /** Every step of its reviews. */
+  /** Shows every step of the case's reviews. */
   @GET
   @Path("steps")
   public Response steps(
@@ -74,7 +74,7 @@ public class CaseController {
         partnership, reference, security, "steps", "all steps", v -> new CasePages(v).steps());
   }
 
-  /** What is put together of it. */
+  /** Shows the papers compiled for the case. */
   @GET
   @Path("papers")
   public Response papers(
@@ -90,7 +90,7 @@ public class CaseController {
         v -> new CasePages(v).steps("/papers"));
   }
 
-  /** What is known of it. */
+  /** Shows the known facts of the case. */
   @GET
   @Path("known")
   public Response known(
@@ -100,7 +100,7 @@ public class CaseController {
     return part(partnership, reference, security, "known", "what is known", KnownPage::of);
   }
 
-  /** The meetings that have it on their agenda. */
+  /** Shows the meetings that have the case on their agenda. */
   @GET
   @Path("meetings")
   public Response meetings(
@@ -110,7 +110,7 @@ public class CaseController {
     return part(partnership, reference, security, "meetings", "meetings", MeetingLine::of);
   }
 
-  /** On to where something is done that is due, or to where it stands while it cannot be. */
+  /** Redirects to the page where a due task is done, or to its status if it cannot be done yet. */
   @GET
   @Path("task/{review}/{step}")
   public Response task(

@@ -20,13 +20,15 @@ import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands on top of every page of a case.
+ * The header shown on every page of a case.
  *
- * @param who whom it is about; empty while no name is known. It never stands in the title, which a
- *     browser keeps
- * @param mistake that it was opened by mistake; empty words where it was meant
- * @param erased the day on which it was erased as past its time; empty where it was not
- * @param setAside where the business unit closes it as that; empty where it cannot
+ * @param who the subject of the case; empty until a name is known. Never put in the page title,
+ *     which browsers store
+ * @param mistake the notice that the case was opened by mistake; its strings are empty otherwise
+ * @param erased the date on which the case was erased at the end of its retention period; empty if
+ *     it was not
+ * @param setAside the URL where the business unit closes it as opened by mistake; empty if
+ *     unavailable
  */
 public record CaseHead(
     String reference,
@@ -41,13 +43,13 @@ public record CaseHead(
     String setAside) {
 
   /**
-   * That the case was opened by mistake.
+   * The notice that a case was opened by mistake.
    *
-   * @param says what that comes to; empty where the case was meant
-   * @param why how it came to it
-   * @param instead the reference of the case that it was opened beside; empty for none
-   * @param href where that is; empty where it does not open for whoever looks
-   * @param takeBack where the business unit takes it back; empty for others
+   * @param says the notice text; empty if the case was not opened by mistake
+   * @param why the reason given
+   * @param instead the reference of the case that it duplicates; empty if there is none
+   * @param href the URL of that case; empty if the user has no access to it
+   * @param takeBack the URL where the business unit withdraws the notice; empty for other users
    */
   public record Mistake(String says, String why, String instead, String href, String takeBack) {
     static Mistake of(CaseView view, String base) {
@@ -90,8 +92,8 @@ public record CaseHead(
   }
 
   /**
-   * The head with one of its tabs open: empty, {@code /steps}, {@code /timeline}, {@code /history},
-   * {@code /actions}, {@code /files}, {@code /scrutiny} or {@code /readings}.
+   * Builds the header with one tab active: empty, {@code /steps}, {@code /timeline}, {@code
+   * /history}, {@code /actions}, {@code /files}, {@code /scrutiny} or {@code /readings}.
    */
   public static CaseHead of(CaseView view, String open) {
     Caller caller = view.caller();
@@ -113,7 +115,7 @@ public record CaseHead(
         caller.runs() && view.assessment().mistake().isEmpty() ? base + "/set-aside" : "");
   }
 
-  /** The same with a link to the case that it was opened beside, if that opens. */
+  /** Returns a copy that links to the duplicated case, if the user has access to it. */
   CaseHead leadingOn(Predicate<String> opens) {
     boolean leads = !mistake.instead().isEmpty() && opens.test(mistake.instead());
     String cases = base.substring(0, base.lastIndexOf('/'));
@@ -145,7 +147,7 @@ public record CaseHead(
         tab("Files", base, "/files", open));
   }
 
-  /** Who has opened it is for those to see who answer for that. */
+  /** Returns the tabs. The access log tab is shown only to users who may see the log. */
   private static List<Link> tabs(Caller caller, String base, String open) {
     List<Link> tabs =
         List.of(
@@ -160,7 +162,10 @@ public record CaseHead(
     return caller.seesReadings() ? tabs : tabs.subList(0, tabs.size() - 1);
   }
 
-  /** The case, on its tabs; on its own page its reference, when the title does not hold it. */
+  /**
+   * Returns the case's name on a tab. On the overview, returns its reference unless the title
+   * contains it.
+   */
   private static String caption(CaseView view, String open) {
     boolean holds = view.title().contains(view.reference());
     return open.isEmpty() ? holds ? "" : "Case " + view.reference() : name(view);
@@ -170,7 +175,7 @@ public record CaseHead(
     return new Link(text, base + path, path.equals(open));
   }
 
-  /** What the case is called, with its reference and the initials of whom it is about. */
+  /** Returns the case's display name, with its reference and the subject's initials. */
   public static String name(CaseView view) {
     String initials = WhoItIsAbout.of(view.assessment().facts()).initials();
     return (view.title().contains(view.reference())
@@ -179,20 +184,20 @@ public record CaseHead(
         + (initials.isEmpty() ? "" : " (" + initials + ")");
   }
 
-  /** Where somebody goes who has to declare something before anything of the case is shown. */
+  /** Redirects a user who must make declarations before seeing the case. */
   static Response declareFirst(Caller caller, CaseView view, @Nullable String done) {
     String before = done == null ? "" : "?done=" + Addresses.encoded(done);
     return Pages.goTo(address(caller, view.reference()) + "/declare" + before);
   }
 
-  /** The address of a case. */
+  /** Returns the URL of a case. */
   public static String address(Caller caller, String reference) {
     return Addresses.of("p", caller.who().partnership().value(), "cases", reference);
   }
 
   /**
-   * Where the steps of a review are done, or the duties of the case itself where no review is
-   * named, below the address of the case.
+   * Returns the URL, below the case's, of a review's steps, or of the case's own duties if no
+   * review is named.
    */
   public static String steps(String base, String review) {
     return base
@@ -201,17 +206,17 @@ public record CaseHead(
             : Addresses.of("reviews", review, "steps"));
   }
 
-  /** The frame of a page about a case, below the list of cases. */
+  /** Returns the layout of a case page, with the case list as its parent. */
   public static Page page(Caller caller, String title) {
     return Page.of(caller, MenuSection.CASES, title).under(list(caller));
   }
 
-  /** The frame of a page below the page of a case. */
+  /** Returns the layout of a subpage of a case. */
   public static Page below(CaseView view, String title) {
     return below(view.caller(), view.reference(), view.title(), title);
   }
 
-  /** The same where the case is at hand by its title alone. */
+  /** Returns the layout of a subpage when only the case's reference and title are available. */
   public static Page below(Caller caller, String reference, String caseTitle, String title) {
     return Page.of(caller, MenuSection.CASES, title)
         .under(list(caller), Link.to(caseTitle, address(caller, reference)));

@@ -25,7 +25,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The list of cases. */
+/** Lists and searches cases. */
 @Path("p/{partnership}/cases")
 @Controller
 @RequestScoped
@@ -47,7 +47,7 @@ public class CaseListController {
     return show(callers.enter(partnership, security), text, page, done);
   }
 
-  /** What is looked for may be a name, so it is sent: an address stays in browsers and logs. */
+  /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
   @POST
   @LooksFirst
   @Heavy

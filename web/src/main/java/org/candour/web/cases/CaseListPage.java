@@ -37,9 +37,10 @@ public record CaseListPage(
   /**
    * One case.
    *
-   * @param initials of whom it is about; empty while no name is known
-   * @param found where the words stand that were looked for; empty where it was not by them
-   * @param foundAt the address of that
+   * @param initials the subject's initials; empty until a name is known
+   * @param found the entry in which the search text matched; empty if the match was not on entry
+   *     text
+   * @param foundAt the URL of that entry
    */
   public record Row(
       String title,
@@ -95,7 +96,10 @@ public record CaseListPage(
     };
   }
 
-  /** What was found by a name or a word is asked for by its references: a name is in no address. */
+  /**
+   * Builds the spreadsheet query. Results of a name or text search are requested by reference, so
+   * that no name appears in a URL.
+   */
   private static String asked(List<Lists.CaseRow> rows, String text) {
     return rows.stream().allMatch(row -> row.found().isEmpty())
         ? "text=" + Addresses.encoded(text)
@@ -104,7 +108,10 @@ public record CaseListPage(
             .collect(Collectors.joining("&"));
   }
 
-  /** By what unit it is late is not in this list: its last day stands beside it. */
+  /**
+   * Shows just "Overdue" for a late case: the list does not have the deadline's unit, and shows the
+   * last day alongside.
+   */
   private static Badge badge(Instant due, Instant now) {
     Badge badge = Badge.due(due, now);
     return badge.look() == Badge.Look.OVER ? new Badge(badge.look(), "Overdue") : badge;

@@ -5,22 +5,21 @@ import java.util.function.Predicate;
 import org.candour.web.shared.Link;
 
 /**
- * A case on one screen: who, which day of how many, what is to be done by whoever looks, who has
- * not answered, the next meeting and the last thing said. The rest is behind links.
+ * View model of the case overview: the subject, the deadline, the user's tasks, outstanding
+ * agencies, the next meeting and the latest entry. Everything else is linked.
  *
- * @param overdue what others have not done in time, in one sentence; empty when nothing is
- * @param clock which day of how many it is, for what; or none
- * @param next what others have to do next, or none
- * @param todo the first of what whoever looks is asked to do
- * @param more how many of these there are, or that there are none, in words; empty when all are
- *     here
- * @param silent agencies that have not answered, by what they were asked
- * @param meeting the meeting that comes next, or none
- * @param latest the newest entries, of which the first is told
- * @param notices what else wants to be looked at, each with where
- * @param reviews how far each review has come, with where its steps are
- * @param rest other pages of the case that are not among its tabs
- * @param whole whether the chain of its record holds, in words
+ * @param overdue one sentence on what others have not done in time; empty if nothing is overdue
+ * @param clock the progress towards the deadline (day n of m), if any
+ * @param next what others must do next, if anything
+ * @param todo the user's first few tasks
+ * @param more text giving the number of tasks, or saying there are none; empty if all are shown
+ * @param silent the agencies that have not answered, grouped by request
+ * @param meeting the next meeting, if any
+ * @param latest the newest entries, of which the first is shown in full
+ * @param notices links to other things that need attention
+ * @param reviews each review's progress, with a link to its steps
+ * @param rest links to the case's pages that have no tab
+ * @param whole text saying whether the hash chain of the case's journal is intact
  */
 public record CasePage(
     CaseHead head,
@@ -37,7 +36,7 @@ public record CasePage(
     List<Link> rest,
     String whole) {
 
-  /** The same with a link to the case that this one was opened beside, if that opens. */
+  /** Returns a copy that links to the duplicated case, if the user has access to it. */
   CasePage leadingOn(Predicate<String> opens) {
     return new CasePage(
         head.leadingOn(opens),
@@ -56,19 +55,20 @@ public record CasePage(
   }
 
   /**
-   * Agencies that have not answered.
+   * The agencies that have not answered a request.
    *
-   * @param step what they were asked, or that they are to be asked
-   * @param agencies their names, or that there are none yet
-   * @param href where it stands who has answered, and where they are reminded
+   * @param step what they were asked, or that they are still to be asked
+   * @param agencies their names, or a note that there are none yet
+   * @param href the URL that shows who has answered and sends reminders
    */
   public record Silent(String step, List<String> agencies, String href) {}
 
   /**
    * One review.
    *
-   * @param id as in the anchors of its parts, which once stood on this page
-   * @param steps how many steps are open, wait and are done, in words
+   * @param id the id used in the anchors of its sections, which keeps older links to this page
+   *     working
+   * @param steps text giving the numbers of open, waiting and completed steps
    */
   public record Review(String id, String anchor, String type, String href, String steps) {}
 }

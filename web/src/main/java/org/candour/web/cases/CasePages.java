@@ -17,14 +17,14 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 import org.candour.wording.CaseEntryWords;
 
-/** Makes the pages of a case that show its steps and its record. */
+/** Builds the view models of a case's steps and history. */
 record CasePages(CaseView view) {
-  /** All of its steps. */
+  /** Builds the page of all steps. */
   StepsPage steps() {
     return steps("/steps");
   }
 
-  /** The same under another tab. */
+  /** Builds the page of all steps with the given tab active. */
   StepsPage steps(String open) {
     CaseHead head = CaseHead.of(view, open);
     return new StepsPage(
@@ -44,7 +44,7 @@ record CasePages(CaseView view) {
         unseen());
   }
 
-  /** Of what has to be looked at again. */
+  /** Returns the meeting records with open findings that the user can confirm or dispute. */
   private List<StepsPage.Recorded> recorded() {
     Set<Long> places =
         view.assessment().findings().stream()
@@ -67,7 +67,7 @@ record CasePages(CaseView view) {
         .toList();
   }
 
-  /** Newest first. */
+  /** Returns the history, newest first. */
   List<Event> events() {
     CaseEntryWords words = view.words();
     return view.history().stream()
@@ -81,7 +81,7 @@ record CasePages(CaseView view) {
         correct(entry), Erasable.href(caller(), view, entry), proof(entry), said(entry));
   }
 
-  /** What waits to be confirmed. */
+  /** Returns the sequence numbers of the entries that await confirmation. */
   private Set<Long> waiting() {
     return KnownEntry.upTo(Instant.MAX, view.history()).stream()
         .filter(KnownEntry::waits)
@@ -89,7 +89,10 @@ record CasePages(CaseView view) {
         .collect(Collectors.toSet());
   }
 
-  /** For whoever is recorded as having been at the meeting, and for whoever may confirm it. */
+  /**
+   * Returns the URL for confirming a meeting record, if the user attended or may confirm it;
+   * otherwise empty.
+   */
   private String said(Entry entry) {
     PersonId person = caller().who().person();
     boolean asked =

@@ -9,9 +9,9 @@ import org.candour.journal.Happening.Corrected;
 import org.candour.web.shared.Addresses;
 import org.candour.wording.CorrectedEntry;
 
-/** Who may correct an entry, and where. */
+/** Determines who may correct a journal entry, and the URL for doing so. */
 public record CorrectableEntry(CaseView view, Entry entry) {
-  /** What says nothing of its own that could be wrong. */
+  /** The event types that have no correctable content. */
   private static final Set<Class<?>> NOTHING_TO_CORRECT =
       Set.of(
           Corrected.class,
@@ -23,14 +23,14 @@ public record CorrectableEntry(CaseView view, Entry entry) {
           Happening.AttendanceCorrected.class,
           Happening.CaseOpened.class);
 
-  /** The entry as it stands now. */
+  /** Returns the entry with its corrections applied. */
   public CorrectedEntry corrected() {
     return new CorrectedEntry(entry, view.history());
   }
 
   /**
-   * Whether this person may correct it: who recorded it, or the business unit; of a scrutineer's
-   * note only the scrutineer, and of an answer to a decision only who gave it.
+   * Whether the caller may correct the entry. Its author and the business unit may, except that a
+   * scrutineer's note and an answer to a decision can be corrected only by their author.
    */
   public boolean mayBeCorrectedBy(Caller caller) {
     boolean own = entry.stamp().by().person().equals(caller.who().person());
@@ -42,12 +42,12 @@ public record CorrectableEntry(CaseView view, Entry entry) {
             : own || (caller.runs() && !view.answered().contains(entry.place())));
   }
 
-  /** Whether it may be withdrawn: the opening of a review may not. */
+  /** Whether the entry may be withdrawn. The opening of a review may not. */
   public boolean mayBeWithdrawn() {
     return !(entry.what() instanceof Happening.ReviewOpened);
   }
 
-  /** Where it is corrected. */
+  /** Returns the URL of the correction form. */
   String href(Caller caller) {
     return CaseHead.address(caller, view.reference())
         + Addresses.of("history", Long.toString(entry.place()), "correct");

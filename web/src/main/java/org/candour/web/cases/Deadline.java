@@ -14,13 +14,13 @@ import org.candour.web.shared.Badge;
 import org.candour.web.shared.ReasonView;
 
 /**
- * One deadline with how it was counted.
+ * A deadline and how it was calculated.
  *
- * @param owes who owes it, and that there is nobody to do it where that is so
- * @param nobody the latter alone; empty where there is somebody
- * @param day in words; empty while there is none
- * @param says from what and how it was counted
- * @param notes what makes it less than certain
+ * @param owes who is responsible, with a note if the role is vacant
+ * @param nobody that note alone; empty if the role is filled
+ * @param day the formatted date; empty until there is one
+ * @param says the starting point and the calculation
+ * @param notes caveats about the date
  */
 public record Deadline(
     String name,
@@ -44,7 +44,7 @@ public record Deadline(
         ReasonView.of(due.rule()));
   }
 
-  /** Who owes it, with a word where there is nobody to do it. */
+  /** Returns the responsible party, with a note if the role is vacant. */
   static String owes(Due due, String name) {
     return name
         + due.nobody()
@@ -54,7 +54,7 @@ public record Deadline(
             .orElse("");
   }
 
-  /** What several owe alike is one line that names them all. */
+  /** Merges deadlines that differ only in who is responsible into one line that names them all. */
   static List<Deadline> together(List<Deadline> all) {
     Map<Deadline, List<String>> alike = new LinkedHashMap<>();
     all.forEach(
@@ -68,7 +68,9 @@ public record Deadline(
     return new Deadline(name, others, nobody, day, badge, says, notes, rule);
   }
 
-  /** The last day, or the moment where a limit runs to the hour; empty while there is none. */
+  /**
+   * Formats the last day, or the time for a limit counted in hours. Empty until there is a date.
+   */
   static String day(Due due) {
     return due.reckoning()
         .filter(r -> r.limit().toTheMoment() && due.extendedFrom().isEmpty())

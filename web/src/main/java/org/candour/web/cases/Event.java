@@ -7,27 +7,27 @@ import org.candour.wording.AnswerWords;
 import org.candour.wording.EntryWords;
 
 /**
- * One entry of the record as a page shows it.
+ * View model of one journal entry.
  *
- * @param links where more can be done with it
+ * @param links the actions available on the entry
  */
 public record Event(EntryWords words, Links links) {
   /**
-   * Where more can be done with an entry; empty for nowhere.
+   * The URLs of the actions on an entry. Each is empty if unavailable.
    *
-   * @param correct where it is corrected
-   * @param erase where personal answers of it are erased
-   * @param proof where the proof of it is had, if it is a decision
-   * @param said where somebody who was at its meeting says whether it is right
+   * @param correct corrects the entry
+   * @param erase erases its personal data
+   * @param proof downloads the proof of a decision
+   * @param said lets an attendee confirm or dispute the meeting record
    */
   public record Links(String correct, String erase, String proof, String said) {
-    /** Of an entry that rests on no meeting. */
+    /** Creates the links of an entry that is not based on a meeting. */
     public Links(String correct, String erase, String proof) {
       this(correct, erase, proof, "");
     }
   }
 
-  /** A mark that the entry carries from its one judgement. */
+  /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String says) {
     static Note of(Mark mark) {
       String colour =
@@ -41,7 +41,7 @@ public record Event(EntryWords words, Links links) {
     }
   }
 
-  /** Whether a chronology was given with it, which has a page of its own. */
+  /** Whether the entry includes a chronology, which has its own page. */
   public boolean chronology() {
     return words.answers().stream().anyMatch(AnswerWords::chronology);
   }
@@ -50,7 +50,7 @@ public record Event(EntryWords words, Links links) {
     return words.entry().place();
   }
 
-  /** Where it stands on the page of the history. */
+  /** Returns the entry's URL fragment on the history page. */
   public String anchor() {
     return "#entry-" + place();
   }

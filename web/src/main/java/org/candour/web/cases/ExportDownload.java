@@ -16,7 +16,10 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.candour.web.shared.PageCallers;
 
-/** A case, or the proof of one decision, as a file to download. No page, so no controller. */
+/**
+ * Downloads a case export or the proof of one decision. It renders no page, so it is not an MVC
+ * controller.
+ */
 @Path("p/{partnership}/cases/{reference}")
 @RequestScoped
 public class ExportDownload {

@@ -4,9 +4,9 @@ import java.util.List;
 import org.candour.web.shared.ReasonView;
 
 /**
- * The whole record of a case, newest first.
+ * View model of a case's full history, newest first.
  *
- * @param unseen what is left out, since whoever looks may not see it yet
+ * @param unseen the reasons why some entries are withheld from the user for now
  */
 public record HistoryPage(CaseHead head, List<Event> events, List<ReasonView> unseen) {
   HistoryPage(CaseHead head, List<Event> events) {

@@ -6,17 +6,17 @@ import org.candour.form.Field;
 import org.candour.web.form.Line;
 
 /**
- * What is known of a case, and what the tests of its reviews come to by that.
+ * View model of a case's known facts and the results of its reviews' tests.
  *
- * @param change where it is put right; empty where nothing may be changed
+ * @param change the URL for updating the facts; empty if they cannot be changed
  */
 public record KnownPage(CaseHead head, List<Line> facts, String change, List<Tested> reviews) {
-  /** The tests of one review. */
+  /** The test results of one review. */
   public record Tested(String type, List<TestView> tests) {}
 
   static KnownPage of(CaseView view) {
     CaseHead head = CaseHead.of(view, "/known");
-    // what was said, in the framework's order
+    // The recorded facts, in the framework's order.
     List<Field> said =
         view.framework().facts().values().stream()
             .filter(field -> view.assessment().facts().said(field.id()).isPresent())

@@ -9,13 +9,13 @@ import org.candour.web.shared.Addresses;
 /**
  * A meeting that has a case on its agenda.
  *
- * @param over by when it is over, as far as anybody knows
+ * @param over the latest time at which it is expected to end
  */
 public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
 
-  /** The meetings of a case, the newest first. */
+  /** The meetings of a case, newest first. */
   public record Page(CaseHead head, List<MeetingLine> rows) {
-    /** The one that comes next, or none. */
+    /** Returns the next meeting, if any. */
     List<MeetingLine> ahead(Instant now) {
       return rows.stream()
           .filter(row -> !row.over().isBefore(now))

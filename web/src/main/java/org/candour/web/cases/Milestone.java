@@ -8,7 +8,7 @@ import org.candour.engine.progress.StepStanding;
 import org.candour.time.When;
 import org.candour.web.shared.Badge;
 
-/** One deadline between the day it is counted from and the day it was met, if it was. */
+/** A deadline on the timeline, with its start date and the date on which it was met, if any. */
 record Milestone(
     String name,
     String owes,

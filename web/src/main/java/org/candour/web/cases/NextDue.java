@@ -13,12 +13,11 @@ import org.candour.web.shared.Badge;
 import org.candour.web.shared.ReasonView;
 
 /**
- * Something of the case that is due next: by when, who owes it, where policy says so, and where to
- * do it.
+ * An upcoming deadline of a case: its date, who is responsible, the rule and where to act.
  *
- * @param count which day of how many it is, in words; empty where that says nothing
- * @param href where it can be done now; empty when it cannot be
- * @param waits why it cannot be done yet
+ * @param count the progress as text (day n of m); empty if not meaningful
+ * @param href the URL for doing the task now; empty if the user cannot
+ * @param waits the steps that must be done first
  */
 public record NextDue(
     String name,
@@ -30,7 +29,7 @@ public record NextDue(
     String href,
     List<String> waits) {
 
-  /** The clock that the case goes by: that of the decision that comes next, else the soonest. */
+  /** Returns the case's main deadline: that of the next decision, or else the soonest. */
   static List<NextDue> clock(CaseView view, String base, Instant now) {
     return decision(view)
         .or(() -> dated(view).filter(d -> d.dayOf(now).isPresent()).findFirst())
@@ -39,7 +38,10 @@ public record NextDue(
         .toList();
   }
 
-  /** The soonest that others have to do before that; what whoever looks can do is theirs to see. */
+  /**
+   * Returns the soonest deadline before that decision that falls to others. The user's own tasks
+   * are listed separately.
+   */
   static List<NextDue> ofOthers(CaseView view, String base, Instant now) {
     Optional<Due> decision = decision(view);
     return dated(view)
@@ -82,7 +84,7 @@ public record NextDue(
         review.flatMap(r -> step.map(s -> waitsFor(s, r))).orElse(List.of()));
   }
 
-  /** What has to be done first, by name; every reason in full stands with all steps. */
+  /** Returns the names of the unfinished prerequisites. The steps page gives the full reasons. */
   private static List<String> waitsFor(StepStanding step, ReviewStanding review) {
     return step.state() != StepStanding.State.WAITS
         ? List.of()

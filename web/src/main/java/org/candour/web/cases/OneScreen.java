@@ -17,12 +17,12 @@ import org.candour.rule.Sentence;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 
-/** Makes the page of a case: what somebody needs first, and where the rest is. */
+/** Builds the case overview: what the user needs first, with links to the rest. */
 record OneScreen(CaseView view, CasePages pages, CaseHead head) {
   private static final int TASKS = 5;
   private static final int NAMED = 3;
 
-  /** How much of what was said last is told here. */
+  /** The number of recent entries shown. */
   private static final int LATEST = 6;
 
   OneScreen(CaseView view) {
@@ -56,7 +56,7 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
             : "The record does not verify. Tell the people who run the service at once.");
   }
 
-  /** Where a step is done, or where it stands while whoever looks cannot do it. */
+  /** Returns the URL for doing a step, or of its status if the user cannot do it. */
   String task(String review, String step) {
     boolean itself = review.equals("case");
     String id = itself ? ReviewType.OF_CASE : review;
@@ -84,7 +84,10 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
         : "There is nothing for you to do at present.";
   }
 
-  /** Of others: what whoever looks can do is marked as overdue where they are asked to do it. */
+  /**
+   * Summarises the overdue tasks of others. The user's own are marked as overdue in their task
+   * list.
+   */
   private String overdue() {
     List<String> late =
         view.assessment().open().stream()
@@ -101,7 +104,7 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
             + (others > 0 ? "; and " + others + " more." : ".");
   }
 
-  /** What is asked for, the soonest first; what may be done if needed stands with all steps. */
+  /** Returns the user's required tasks, soonest first. Optional ones appear on the steps page. */
   List<ToDo> todo() {
     return view.assessment().all().stream()
         .flatMap(
@@ -122,7 +125,10 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
         .distinct();
   }
 
-  /** While no agency is involved, the business unit is led to where they are asked. */
+  /**
+   * Lists the agencies that have not answered. If none is involved yet, links the business unit to
+   * the page for asking them.
+   */
   private CasePage.Silent silent(StepStanding step, String review) {
     boolean involved = step.step().owner() instanceof Owner.EachInvolvedAgency;
     boolean asks = involved && step.agencies().isEmpty() && view.caller().runs();
@@ -136,7 +142,7 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
             : head.base() + "/steps#review-" + review);
   }
 
-  /** What wants to be looked at besides what is due, each with where it stands. */
+  /** Returns links to the things other than deadlines that need attention. */
   private List<Link> notices() {
     StepsPage steps = pages.steps();
     List<Link> notices = new ArrayList<>();
@@ -180,7 +186,7 @@ record OneScreen(CaseView view, CasePages pages, CaseHead head) {
     }
   }
 
-  /** How far each review has come, with where its steps are. */
+  /** Returns each review's progress, with a link to its steps. */
   private List<CasePage.Review> reviews() {
     return Stream.concat(
             view.assessment().reviews().stream(),

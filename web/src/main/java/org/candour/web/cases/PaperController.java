@@ -18,7 +18,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** A paper of a review, put together from what has been answered. */
+/** Shows a review's paper, compiled from the answers given. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
 @Controller
 @RequestScoped

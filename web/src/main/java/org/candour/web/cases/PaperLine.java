@@ -6,14 +6,14 @@ import org.candour.web.shared.Badge;
 import org.candour.web.shared.ReasonView;
 
 /**
- * A paper of a review as the page of a case shows it.
+ * Summary of a review's paper on a case page.
  *
- * @param from what its answers come from; empty when the framework does not say
- * @param seenBy who may see it; empty when the framework does not say
- * @param draft the step until which it is a draft; empty when it is none
- * @param href its page; empty on that page itself
- * @param restricted whether it is not for whoever looks
- * @param remedy what they can do about that; empty when nothing
+ * @param from the sources of its answers; empty if the framework names none
+ * @param seenBy who may see it; empty if the framework does not say
+ * @param draft the step until which it is a draft; empty if it is not a draft
+ * @param href the URL of its page; empty on that page
+ * @param restricted whether the user may not see it
+ * @param remedy what the user can do about that; empty if nothing
  */
 public record PaperLine(
     String name,
@@ -26,7 +26,7 @@ public record PaperLine(
     String remedy,
     ReasonView rule) {
 
-  /** A paper of a review that has its pages at this address. */
+  /** Builds the line with a link below the given review URL. */
   static PaperLine below(String review, PaperStanding its) {
     return of(its, review + Addresses.of("papers", its.paper().id()));
   }

@@ -14,12 +14,13 @@ import org.candour.web.form.Line;
 import org.candour.wording.FrameworkNames;
 
 /**
- * A paper as its page shows it.
+ * View model of a paper.
  *
- * @param about the review it belongs to
- * @param partly whether some of what it is drawn from is kept from whoever looks
- * @param answers what it is drawn from, by when it was given; none where it puts entries in order
- * @param table the entries that it puts in order; none where it does not
+ * @param about the review that it belongs to
+ * @param partly whether some of its sources are withheld from the user
+ * @param answers its source answers in the order given; empty if the paper merges entries into a
+ *     table
+ * @param table the merged entries; empty otherwise
  */
 public record PaperPage(
     CaseHead head,
@@ -29,17 +30,17 @@ public record PaperPage(
     List<Answers> answers,
     List<Table> table) {
 
-  /** What somebody answered at a step. */
+  /** The answers given at one step. */
   public record Answers(
       String name, String from, String cameTo, List<Line> lines, List<Table> chronologies) {}
 
   /**
-   * Entries in one order.
+   * A table of entries in order.
    *
-   * @param heads of the columns
-   * @param rows a row for each
-   * @param empty how many answers hold no entries
-   * @param given who answered what else, and who has not answered yet
+   * @param heads the column headings
+   * @param rows one row per entry
+   * @param empty the number of answers that contain no entries
+   * @param given each agency's other answers, and the agencies that have not answered
    */
   public record Table(List<String> heads, List<List<String>> rows, int empty, List<Line> given) {}
 
@@ -95,7 +96,7 @@ public record PaperPage(
     return all.isEmpty() ? "Answered" : all;
   }
 
-  /** Whose an entry is stands beside its date. */
+  /** Builds the merged table, with an agency column after the date. */
   private static Table table(Merged merged, PaperView paper, PaperStanding its) {
     CaseView view = paper.view();
     int at = merged.by() + 1;

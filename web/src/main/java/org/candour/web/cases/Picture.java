@@ -9,10 +9,10 @@ import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 
 /**
- * The geometry of the timeline picture, in the units of its view box.
+ * The geometry of the timeline chart, in SVG view box units.
  *
- * @param shades days that are not worked
- * @param ticks the days named along the top
+ * @param shades the non-working days
+ * @param ticks the date labels along the top
  */
 public record Picture(
     int width,
@@ -31,18 +31,17 @@ public record Picture(
   static final int ROW = 66;
   private static final int BELOW = 34;
 
-  /** A band of days that are not worked. */
+  /** A shaded band of non-working days. */
   public record Shade(int x, int width) {}
 
-  /** A day along the top. */
+  /** A date label along the top. */
   public record Tick(int x, String text) {}
 
-  /** How high the days are. */
   public int plotHeight() {
     return bottom - top;
   }
 
-  /** Where the words below the days stand. */
+  /** Returns the y coordinate of the labels below the plot. */
   public int belowPlot() {
     return bottom + 20;
   }
@@ -73,7 +72,7 @@ public record Picture(
         .toList();
   }
 
-  /** Near an edge the words lean away from it. */
+  /** Returns the SVG text anchor that keeps a label away from the nearest edge. */
   private static String anchor(int x) {
     return x > WIDTH - 90 ? "end" : x < LABELS + 90 ? "start" : "middle";
   }

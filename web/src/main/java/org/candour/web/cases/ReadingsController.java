@@ -19,7 +19,7 @@ import org.candour.casework.store.ReadKind;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Who has opened a case, for the business unit and the scrutineer. */
+/** Shows a case's access log to the business unit and the scrutineer. */
 @Path("p/{partnership}/cases/{reference}/readings")
 @Controller
 @RequestScoped

@@ -6,10 +6,10 @@ import org.candour.time.At;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Pager;
 
-/** Who has opened a case, as its page shows it. */
+/** View model of a case's access log. */
 public record ReadingsPage(CaseHead head, List<Row> rows, Pager pager) {
 
-  /** Somebody who opened it or was refused. */
+  /** One access, granted or refused. */
   public record Row(String when, String name, String capacity, String what, boolean refused) {}
 
   static ReadingsPage of(CaseHead head, Lists.Page<Lists.ReadingRow> page) {
@@ -21,7 +21,7 @@ public record ReadingsPage(CaseHead head, List<Row> rows, Pager pager) {
     return row.what().words() + (row.part().isEmpty() ? "" : ": " + row.part());
   }
 
-  /** Each of them as a row. */
+  /** Maps a page of access log entries to rows. */
   public static List<Row> rows(Lists.Page<Lists.ReadingRow> page) {
     return page.rows().stream()
         .map(r -> new Row(new At(r.at()).words(), r.name(), r.capacity(), what(r), r.refused()))

@@ -43,7 +43,7 @@ public record ReviewPanel(
     List<ReasonView> prohibited,
     List<PaperLine> papers) {
 
-  /** A step that was done, and when; or why it counts as answered though nobody did. */
+  /** A completed step and its date, or the reason why it counts as answered without a response. */
   public record Finished(String name, String outcome, String when) {}
 
   static ReviewPanel of(ReviewStanding review, CaseView view, String base, Instant now) {
@@ -73,12 +73,12 @@ public record ReviewPanel(
             .toList());
   }
 
-  /** Whether anything of it is asked for in this case. */
+  /** Whether any of its steps applies in this case. */
   boolean isAskedFor() {
     return !(todo.isEmpty() && waiting.isEmpty() && finished.isEmpty());
   }
 
-  /** By which version it goes, and since when where it began under another. */
+  /** Describes the framework version in use and, if the review was migrated, since when. */
   private static String basis(ReviewStanding review, CaseView view) {
     String since =
         view.history().stream()
@@ -136,7 +136,10 @@ public record ReviewPanel(
         .toList();
   }
 
-  /** What those involved answered, and what every agency did once it has been asked. */
+  /**
+   * Returns the answers of the involved agencies, and of all agencies for steps that have been put
+   * to all.
+   */
   private static List<AgencyAnswers> returns(ReviewStanding review, CaseView view, String here) {
     Stream<AgencyAnswers> involved =
         review.steps().stream()

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** From days to the width of the picture. */
+/** Maps dates to x coordinates of the timeline chart. */
 record Scale(LocalDate first, LocalDate last) {
   private static final DateTimeFormatter SHORT = DateTimeFormatter.ofPattern("d MMM", Locale.UK);
   private static final int MOST_TICKS = 9;
@@ -40,7 +40,7 @@ record Scale(LocalDate first, LocalDate last) {
     return (int) (Picture.LABELS + (Picture.WIDTH - Picture.LABELS) * days / length());
   }
 
-  /** Mondays, as many as there is room for; over a long time the first of a month. */
+  /** Returns the Mondays to label, skipping weeks evenly so that the labels fit. */
   List<LocalDate> ticks() {
     long weeks = length() / 7 + 1;
     long step = Math.max(1, (weeks + MOST_TICKS - 1) / MOST_TICKS);

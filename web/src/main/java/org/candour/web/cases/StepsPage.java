@@ -9,12 +9,13 @@ import org.candour.rule.Sentence;
 import org.candour.web.shared.ReasonView;
 
 /**
- * All steps of a case, review by review, with what they wait for and came to.
+ * View model of all steps of a case, by review, with their prerequisites and outcomes.
  *
- * @param itself the duties of the case itself, whatever review follows: one panel, or none
- * @param findings what a correction or a breach leaves to be looked at again
- * @param recorded of which meetings whoever looks can say whether the record is right
- * @param unseen what is left out, since whoever looks may not see it yet
+ * @param itself the panel for the case's own duties, which belong to no review; empty if there are
+ *     none
+ * @param findings what needs another look after a correction or a breach
+ * @param recorded the meeting records that the user can confirm or dispute
+ * @param unseen the reasons why some entries are withheld from the user for now
  */
 public record StepsPage(
     CaseHead head,
@@ -23,10 +24,10 @@ public record StepsPage(
     List<ReviewPanel> reviews,
     List<ReviewPanel> itself,
     List<ReasonView> unseen) {
-  /** What was recorded of a meeting, and where to say whether it is right. */
+  /** A meeting record and the URL for confirming or disputing it. */
   public record Recorded(String what, String href) {}
 
-  /** What is due by a day and has nobody to do it, a sentence for each who owes. */
+  /** Describes the dated deadlines whose responsible role is vacant, in one sentence per role. */
   public List<String> nobody() {
     Map<String, List<String>> left = new LinkedHashMap<>();
     Stream.concat(itself.stream(), reviews.stream())

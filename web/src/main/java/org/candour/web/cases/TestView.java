@@ -7,10 +7,13 @@ import org.candour.criteria.Finding;
 import org.candour.engine.progress.ReviewStanding.TestReport;
 import org.candour.pathway.CriteriaTest.Strength;
 
-/** One test of a review type, limb by limb. It reports and decides nothing. */
+/**
+ * View model of a review type's test and its sub-conditions. The result is informative and decides
+ * nothing.
+ */
 public record TestView(String name, String strength, String rule, String cites, Limb whole) {
 
-  /** One limb with its answer and the limbs below it. */
+  /** A sub-condition with its answer and its own sub-conditions. */
   public record Limb(String says, String answer, String look, List<Limb> parts) {
     static Limb of(Finding finding) {
       return new Limb(
@@ -21,7 +24,7 @@ public record TestView(String name, String strength, String rule, String cites, 
     }
   }
 
-  /** An answer as it stands by itself. */
+  /** Returns the display text of an answer. */
   public static String words(Answer answer) {
     return switch (answer) {
       case YES -> "Yes";

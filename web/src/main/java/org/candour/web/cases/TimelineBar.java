@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One row of the picture: its name in up to two lines, a bar, and the day it is due. */
+/** One row of the timeline chart: a name of up to two lines, a bar and the due date. */
 public record TimelineBar(
     String look,
     List<Label> name,
@@ -19,7 +19,6 @@ public record TimelineBar(
   private static final int LETTERS = 38;
   private static final int LINE = 18;
 
-  /** A line of text. */
   public record Label(int y, String text) {}
 
   static TimelineBar of(Milestone m, Scale scale, int top, LocalDate today) {
@@ -43,7 +42,7 @@ public record TimelineBar(
         middle);
   }
 
-  /** Two lines at most: the whole name is in the table. */
+  /** Wraps the name to at most two lines. The table shows it in full. */
   private static List<Label> lines(String text, int y) {
     List<Label> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();

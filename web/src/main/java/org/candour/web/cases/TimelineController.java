@@ -15,7 +15,7 @@ import org.candour.casework.store.ReadKind;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The deadlines of a case as a picture and as a table. */
+/** Shows a case's deadlines as a chart and as a table. */
 @Path("p/{partnership}/cases/{reference}/timeline")
 @Controller
 @RequestScoped

@@ -11,10 +11,9 @@ import org.candour.time.Civil;
 import org.candour.time.WorkingCalendar;
 import org.candour.web.shared.Badge;
 
-/** The deadlines of a case as a picture, and the same as a table. */
+/** View model of a case's deadlines, as a chart and as a table. */
 public record TimelinePage(
     CaseHead head, String summary, boolean drawn, Picture picture, List<Row> rows) {
-  /** One line of the table. */
   public record Row(String name, String owes, Badge badge, String due, String from, String met) {}
 
   static TimelinePage of(CaseView view, CaseHead head) {

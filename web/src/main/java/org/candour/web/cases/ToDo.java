@@ -2,5 +2,5 @@ package org.candour.web.cases;
 
 import org.candour.web.shared.Badge;
 
-/** Something that can be done now. */
+/** A task that the user can do now. */
 public record ToDo(String name, String href, String hint, Badge badge) {}

@@ -19,9 +19,9 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Badge;
 
 /**
- * What can be done in a review now, each with where to do it.
+ * Builds the list of tasks that the user can do now in a review, each with its URL.
  *
- * @param here where its steps are done
+ * @param here the base URL of the review's steps
  */
 record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
 
@@ -36,7 +36,7 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
     return Comparator.comparing(this::ifNeeded).thenComparing(this::dueBefore);
   }
 
-  /** Where a step is done by whoever looks; empty while they cannot. */
+  /** Returns the URL at which the user does a step, or empty if they cannot. */
   Optional<String> at(String step) {
     return theirs()
         .filter(offer -> offer.step().equals(step))
@@ -44,10 +44,10 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
         .map(offer -> of(offer).href());
   }
 
-  /** Something that is asked for, with when it is too late. */
+  /** A required task and its deadline. */
   record Asked(Instant dueBefore, ToDo todo) {}
 
-  /** The same without what is done only if it is needed. */
+  /** Returns the required tasks, omitting those done only if needed. */
   Stream<Asked> asked() {
     return theirs().filter(o -> !ifNeeded(o)).map(o -> new Asked(dueBefore(o), of(o)));
   }
@@ -66,7 +66,10 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
         .orElse(false);
   }
 
-  /** A day is planned ahead of what comes first, but not before that is under way. */
+  /**
+   * Whether the step is close enough to plan a date for it: one is already planned, or a
+   * prerequisite has started.
+   */
   private boolean near(StepStanding step) {
     return step.planned().isPresent()
         || step.step()
@@ -77,8 +80,8 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
   }
 
   /**
-   * A body decides at its meeting, so there is no form for it here. How a disagreement is settled
-   * its members may also agree on, each for their part.
+   * Whether a body does this at its meeting, so that no form is offered here. Its members can still
+   * agree individually to settle a disagreement.
    */
   private boolean atMeeting(Offer offer) {
     boolean settles = offer.act() == Act.SETTLE_DISAGREEMENT;
@@ -107,8 +110,8 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
   }
 
   /**
-   * The meeting at which a body does a step: the next that is set, or else the last at which
-   * nothing was recorded of it yet.
+   * Returns the meeting at which a body takes the step: the next one scheduled, or else the last
+   * one if the step is still open.
    */
   private Optional<MeetingLink> meeting(Offer offer) {
     Optional<StepStanding> step =
@@ -133,7 +136,7 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
                     .reduce((first, last) -> last));
   }
 
-  /** What is next once the meeting is set. */
+  /** Builds the task that follows once the meeting is scheduled. */
   private ToDo at(MeetingLink meeting, StepStanding step, Offer offer) {
     boolean begun = !now.isBefore(meeting.startsAt().start());
     return new ToDo(
@@ -145,7 +148,7 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
         badge(step, offer));
   }
 
-  /** Another meeting can be set, where the one that is does not do. */
+  /** Builds the optional task of scheduling another meeting. */
   private ToDo another(Offer offer) {
     return new ToDo(
         offer.label().replaceFirst("^Set the meeting", "Set another meeting"),
@@ -174,7 +177,10 @@ record ToDos(ReviewStanding review, CaseView view, String here, Instant now) {
         step.map(s -> badge(s, offer)).orElse(new Badge(Badge.Look.REST, "Open")));
   }
 
-  /** The business unit records what came by other ways; an agency writes its own answer. */
+  /**
+   * Whether the user writes their agency's own return. The business unit instead records returns
+   * received by other means.
+   */
   private boolean answersForAgency(Offer offer, Optional<StepStanding> step) {
     return offer.act() == Act.DO
         && !view.caller().runs()

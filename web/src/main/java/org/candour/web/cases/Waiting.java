@@ -5,7 +5,7 @@ import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepStanding;
 import org.candour.web.shared.ReasonView;
 
-/** A step that cannot begin yet, with every reason. */
+/** A step that cannot start yet, with all the reasons. */
 public record Waiting(String name, String owner, List<ReasonView> reasons) {
   static List<Waiting> of(ReviewStanding review) {
     return review.steps().stream()

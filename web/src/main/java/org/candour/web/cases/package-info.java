@@ -1,4 +1,7 @@
-/** The list of cases, one case, and its timeline. Imports shared, form and casework. */
+/**
+ * Pages for the case list, a single case and its timeline. Depends on the shared web and form
+ * helpers and on the application layer.
+ */
 @NullMarked
 package org.candour.web.cases;
 

@@ -17,12 +17,18 @@ import org.candour.web.form.Line;
 import org.candour.web.form.Submitted;
 import org.candour.web.shared.Addresses;
 
-/** What may be erased of a case. */
+/** Determines which answers of a case can be erased, and builds the erasure form. */
 record CaseErasure(CaseView view, Caller caller) {
-  /** What says nothing of the same in another entry. */
+  /**
+   * The fields that are specific to their entry, so that the same field in another entry is
+   * unrelated.
+   */
   private static final Set<String> OF_THE_ENTRY = Set.of("reason", AttachedFile.NAME);
 
-  /** The form, if there is such an entry with something that this person may erase. */
+  /**
+   * Returns the form, or empty if the entry does not exist or has nothing that the caller may
+   * erase.
+   */
   Optional<ErasureForm> form(long place, Submitted said) {
     return view.history().stream()
         .filter(e -> e.place() == place)
@@ -49,7 +55,7 @@ record CaseErasure(CaseView view, Caller caller) {
   private Stream<Answer> answers(Entry of) {
     return view.words().fields(of).stream()
         .filter(f -> Erasable.is(of.what().answers().get(f.id())))
-        .filter(f -> !f.id().equals(AttachedFile.HASH)) // it goes with its file
+        .filter(f -> !f.id().equals(AttachedFile.HASH)) // The hash is erased with its file.
         .map(
             f ->
                 new Answer(

@@ -28,7 +28,10 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Erasing answers of one entry of a case: which and why, a look over it, done for good. */
+/**
+ * Permanently erases answers of one case entry, after the user has chosen them, given a reason and
+ * confirmed.
+ */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/erase")
 @Controller
 @RequestScoped

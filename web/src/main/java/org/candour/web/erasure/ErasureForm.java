@@ -17,10 +17,10 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
 /**
- * Answers to be erased, with the reason: those of one entry, and those that other entries gave to
- * the same questions, since a name that stands twice is not gone when it is erased once.
+ * The answers to erase and the reason. It also offers other entries' answers to the same questions,
+ * because a name that is recorded twice must be erased twice.
  *
- * @param all those of the entry itself come first
+ * @param all the erasable answers, those of the entry itself first
  */
 public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
   private static final String VALUE = "value";
@@ -32,15 +32,15 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
   }
 
   /**
-   * Of what it is erased.
+   * Describes what the answers are erased from.
    *
-   * @param of the case, the body or the people
-   * @param place the entry from which somebody came here
-   * @param entry what that entry says
-   * @param when which it is and when it happened
-   * @param consequence what changes once an answer is gone
-   * @param instead what to do where an answer is only wrong
-   * @param tag what was seen; empty where nothing rests on it
+   * @param of the name of the case, the body or the people register
+   * @param place the sequence number of the entry from which the user started
+   * @param entry that entry's title
+   * @param when its number and when it happened
+   * @param consequence what changes once an answer is erased
+   * @param instead what to do if an answer is merely wrong
+   * @param tag the version that the user saw, for optimistic locking; empty if not needed
    */
   public record Ground(
       String of,
@@ -53,25 +53,24 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
       String back,
       String tag) {}
 
-  /** One answer that may be erased. */
+  /** An erasable answer. */
   public record Answer(long place, String field, String label, String words) {
     String id() {
       return place + "." + field;
     }
   }
 
-  /** What is shown next. */
+  /** The page to show next. */
   public record NextPage(int status, String template, List<FieldError> wrong) {
     public NextPage {
       wrong = List.copyOf(wrong);
     }
 
-    /** The first page. */
     public static NextPage first() {
       return new NextPage(OK, CHOOSE, List.of());
     }
 
-    /** The first page again, with what the engine has against it. */
+    /** Returns the first page with the engine's refusal reasons. */
     public static NextPage against(int status, List<Reason> reasons) {
       return new NextPage(status, CHOOSE, reasons.stream().map(ErasureForm::wrong).toList());
     }
@@ -82,7 +81,7 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
   private static final String CHOOSE = "erasure/choose.vm";
   private static final String CHECK = "erasure/check.vm";
 
-  /** What is shown before anything is erased; empty when it is to be done. */
+  /** Returns the page to show next, or empty if the erasure should now be executed. */
   public Optional<NextPage> next() {
     List<FieldError> wrong = wrong();
     FormStage stage = FormStage.of(said, wrong);
@@ -144,21 +143,20 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
     return Stream.concat(none, unsaid).toList();
   }
 
-  /** What is wrong while it is not said that it is meant. */
+  /** Returns an error unless the user has confirmed the erasure. */
   private List<FieldError> unsure() {
     return said.is(SURE, "yes")
         ? List.of()
         : List.of(FieldError.input(SURE, "Confirm that the answers are to be erased for good"));
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   private static FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason, field.equals("values") ? VALUE : field.equals(REASON) ? REASON : "");
   }
 
-  /** What is asked for. */
   public Command.Erase command() {
     return new Command.Erase(
         chosen().stream().map(a -> new Command.Erase.Answer(a.place(), a.field())).toList(),

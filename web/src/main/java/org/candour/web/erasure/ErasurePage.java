@@ -7,11 +7,11 @@ import org.candour.web.form.Submitted.Carried;
 import org.candour.web.form.TermsFields;
 
 /**
- * The pages of an erasure: which answers and why, and both to check.
+ * View model of the erasure form and its confirmation page.
  *
  * @param picks the answers of the entry itself
- * @param elsewhere what other entries answered to the same questions
- * @param chosen what was picked, to be looked over
+ * @param elsewhere other entries' answers to the same questions
+ * @param chosen the selected answers, for checking
  */
 public record ErasurePage(
     ErasureForm.Ground ground,
@@ -23,6 +23,6 @@ public record ErasurePage(
     List<Carried> carried,
     TermsFields manner,
     ErrorSummary wrong) {
-  /** One answer that may be picked. */
+  /** A selectable answer. */
   public record Pick(String value, String label, String answer, boolean checked) {}
 }

@@ -1,6 +1,6 @@
 /**
- * Erasing personal answers for good: the form for whatever has a journal, and that of a case.
- * Imports shared, form, cases and casework.
+ * Permanent erasure of personal data: the form shared by all journals, and its use for cases.
+ * Depends on the shared web and form helpers, the case pages and the application layer.
  */
 @NullMarked
 package org.candour.web.erasure;

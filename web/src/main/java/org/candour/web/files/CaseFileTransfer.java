@@ -21,14 +21,16 @@ import org.candour.edge.FileAnswer;
 import org.candour.web.shared.PageCallers;
 import org.jspecify.annotations.Nullable;
 
-/** Files of a case on their way in and out. No page, so no controller. */
+/**
+ * Uploads and downloads the files of a case. It renders no page, so it is not an MVC controller.
+ */
 @Path("p/{partnership}/cases/{reference}/files")
 @RequestScoped
 public class CaseFileTransfer {
   @Inject Attachments attachments;
   @Inject SentFiles sent;
 
-  /** Attaches the files of a form to the case or to what is done in it. */
+  /** Attaches the uploaded files to the case or to one of its steps or actions. */
   @POST
   public Response attach(
       @PathParam("partnership") String partnership,
@@ -41,7 +43,6 @@ public class CaseFileTransfer {
         PageCallers.who(partnership, security), type, form, to -> Places.where(reference, to));
   }
 
-  /** One file. */
   @GET
   @Path("{file}")
   public Response one(

@@ -20,7 +20,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a case. */
+/** Lists the files of a case. */
 @Path("p/{partnership}/cases/{reference}/files")
 @Controller
 @RequestScoped
@@ -29,7 +29,8 @@ public class CaseFilesController {
   @Inject Pages pages;
 
   /**
-   * All of them; {@code to} says what the next one belongs to, {@code replaces} which it follows.
+   * Shows the files. {@code to} preselects what the next upload belongs to, and {@code replaces}
+   * the file that it supersedes.
    */
   @GET
   public Response show(

@@ -9,7 +9,7 @@ import org.candour.web.meetings.MeetingPage;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Page;
 
-/** Where the page of files stands: below a case, or below a meeting. */
+/** The layout and URLs of the files page, below either a case or a meeting. */
 record FilesFrame(Page page, List<CaseHead> heads, String of, String address, String above) {
   private static final String TITLE = "Files";
   private static final String PATH = "/files";
@@ -41,7 +41,7 @@ record FilesFrame(Page page, List<CaseHead> heads, String of, String address, St
         base);
   }
 
-  /** Where the file that an entry attached is erased. */
+  /** Returns the URL for erasing the file that an entry attached. */
   String erase(long place) {
     return heads.isEmpty()
         ? address + Addresses.of("erase", Long.toString(place))

@@ -13,16 +13,16 @@ import org.candour.web.form.FieldError;
 import org.candour.web.shared.Addresses;
 
 /**
- * The files of a case or of a meeting, with the form to attach more.
+ * View model of the files of a case or a meeting, with the upload form.
  *
- * @param heads the head of the case; none where they belong to a meeting
- * @param of which meeting; empty where they belong to a case
- * @param address of this page
- * @param places what a file can belong to; none but the meeting where it is one
- * @param replaces the file that a new version is sent of, or none
- * @param largest what one file may have, in words
- * @param bytes the same as a number, for the script that looks before a file is sent
- * @param key tells a second press of the button from a second act
+ * @param heads the case header; empty for a meeting
+ * @param of the name of the meeting; empty for a case
+ * @param address the URL of this page
+ * @param places what a file can be attached to; empty for a meeting
+ * @param replaces the file being replaced by a new version, if any
+ * @param largest the maximum file size, formatted
+ * @param bytes the same limit in bytes, for the client-side check
+ * @param key the idempotency key
  */
 public record FilesPage(
     List<CaseHead> heads,
@@ -40,11 +40,11 @@ public record FilesPage(
   /**
    * One file.
    *
-   * @param href where it is downloaded; empty where it cannot be
-   * @param state why it cannot; empty where it can
-   * @param where what it belongs to, in words
-   * @param to the same as a form names it
-   * @param erase where it is erased; empty for whoever may not
+   * @param href the download URL; empty if it cannot be downloaded
+   * @param state the reason why it cannot; empty if it can
+   * @param where what it is attached to, as text
+   * @param to the same as a form value
+   * @param erase the erasure URL; empty if the user may not erase it
    */
   public record Line(
       long place,
@@ -60,10 +60,10 @@ public record FilesPage(
       String erase,
       List<Line> earlier) {}
 
-  /** What a file can belong to. */
+  /** Something that a file can be attached to. */
   public record Place(String value, String label, boolean picked) {}
 
-  /** The place of the file that is to be replaced, as the address says it; or nothing. */
+  /** Returns a copy that replaces the file with the given sequence number, if there is one. */
   FilesPage replacing(String place) {
     return new FilesPage(
         heads,
@@ -79,7 +79,7 @@ public record FilesPage(
         wrong);
   }
 
-  /** The same after a form was sent of which not all was taken. */
+  /** Returns a copy that shows the result of an upload in which some files were rejected. */
   FilesPage after(List<String> taken, List<FieldError> errors) {
     return new FilesPage(
         heads,

@@ -36,7 +36,9 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Erasing a file of a meeting. One of a case is erased from its history, like every answer. */
+/**
+ * Erases a file of a meeting. A case's file is erased from the case history, like any other answer.
+ */
 @Path("p/{partnership}/meetings/{body}/{meeting}/files/erase/{place: \\d{1,9}}")
 @Controller
 @RequestScoped

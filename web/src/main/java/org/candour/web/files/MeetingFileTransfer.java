@@ -21,14 +21,16 @@ import org.candour.edge.FileAnswer;
 import org.candour.web.shared.PageCallers;
 import org.jspecify.annotations.Nullable;
 
-/** Files of a meeting on their way in and out. No page, so no controller. */
+/**
+ * Uploads and downloads the files of a meeting. It renders no page, so it is not an MVC controller.
+ */
 @Path("p/{partnership}/meetings/{body}/{meeting}/files")
 @RequestScoped
 public class MeetingFileTransfer {
   @Inject Attachments attachments;
   @Inject SentFiles sent;
 
-  /** Attaches the files of a form. */
+  /** Attaches the uploaded files to the meeting. */
   @POST
   public Response attach(
       @PathParam("partnership") String partnership,
@@ -45,7 +47,6 @@ public class MeetingFileTransfer {
         to -> new Where.AtMeeting(body, meeting));
   }
 
-  /** One file. */
   @GET
   @Path("{file}")
   public Response one(

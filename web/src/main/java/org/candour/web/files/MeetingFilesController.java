@@ -20,7 +20,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a meeting. */
+/** Lists the files of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/files")
 @Controller
 @RequestScoped
@@ -28,7 +28,7 @@ public class MeetingFilesController {
   @Inject Attachments attachments;
   @Inject Pages pages;
 
-  /** All of them; {@code replaces} says which the next one follows. */
+  /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
   @GET
   public Response show(
       @PathParam("partnership") String partnership,

@@ -18,16 +18,16 @@ import org.candour.pathway.Paper;
 import org.candour.wording.FrameworkNames;
 
 /**
- * What a file of a case can belong to, as a form names it: nothing for the case as a whole, else a
- * review, a step and perhaps an agency, with a slash between them.
+ * Lists and encodes what a case's file can be attached to. The form value is empty for the whole
+ * case; otherwise it is the review, the step and optionally the agency, separated by slashes.
  *
- * @param picked the one that is chosen
+ * @param picked the selected value
  */
 record Places(FilesView view, String picked) {
   private static final Set<State> BEGUN =
       Set.of(State.OPEN, State.MET, State.RETURNED, State.WITH_LADDER);
 
-  /** Where a file goes that a form sends. */
+  /** Parses a form value into an attachment target. */
   static Where where(String reference, String said) {
     String[] parts = said.split("/", -1);
     return parts.length < 2
@@ -38,14 +38,14 @@ record Places(FilesView view, String picked) {
             parts.length > 2 ? Optional.of(parts[2]) : Optional.empty());
   }
 
-  /** What a file belongs to, as a form names it. */
+  /** Encodes a file's target as a form value. */
   static String value(FileView file) {
     return file.of()
         .map(of -> of.review() + "/" + of.step() + file.agency().map("/"::concat).orElse(""))
         .orElse("");
   }
 
-  /** Those that are for whoever looks; none of a meeting. */
+  /** Returns the targets available to the user; none for a meeting. */
   List<FilesPage.Place> all() {
     List<FilesPage.Place> places = new ArrayList<>();
     view.inCase()
@@ -104,7 +104,7 @@ record Places(FilesView view, String picked) {
     return new FilesPage.Place(value, label, its || value.equals(picked));
   }
 
-  /** What a file belongs to, in words; nothing for the case or the meeting as a whole. */
+  /** Describes a file's target; empty for the case or the meeting as a whole. */
   String words(FileView file) {
     return view.inCase()
         .flatMap(its -> file.of().map(of -> words(of, file.agency(), its)))

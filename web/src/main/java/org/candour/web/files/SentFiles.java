@@ -41,8 +41,8 @@ import org.candour.web.shared.Templates;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A form with files, taken in while it comes. Its token stands before the first file, so that
- * nothing is kept of a form that is not ours.
+ * Handles a multipart file upload as a stream. The CSRF token precedes the first file, so nothing
+ * from a forged form is stored.
  */
 @RequestScoped
 public class SentFiles {
@@ -65,7 +65,7 @@ public class SentFiles {
   @Inject Now now;
   @Inject HttpServletRequest request;
 
-  /** What was sent besides the files, what came of each, and what stands against some. */
+  /** The form's other fields, the accepted files and the errors. */
   private record Came(Map<String, String> said, List<String> taken, List<FieldError> wrong) {
     String field(String name) {
       return said.getOrDefault(name, "");
@@ -73,9 +73,9 @@ public class SentFiles {
   }
 
   /**
-   * Takes the files.
+   * Attaches the uploaded files and builds the response.
    *
-   * @param where what they belong to, by what the form says of that
+   * @param where maps the form's {@code to} field to the attachment target
    */
   public Response take(
       Who who, @Nullable MediaType type, InputStream body, Function<String, Where> where)
@@ -98,22 +98,27 @@ public class SentFiles {
       if (!isOurs(who, parts, where, came)) {
         return Response.status(Response.Status.FORBIDDEN).build();
       }
-    } catch (FormParts.TooLong e) { // its length was not told
+    } catch (FormParts.TooLong e) { // The request had no Content-Length.
       came.wrong().add(TOO_MUCH);
     }
     return answer(who, where.apply(came.field("to")), came);
   }
 
-  /** The page that answers needs them: its forms have the token of the one that was sent. */
+  /**
+   * Reads the leading fields only. The error page needs them, because its forms reuse the submitted
+   * CSRF token.
+   */
   private static void readFieldsOnly(FormParts parts, Came came) {
     try {
       nextFile(parts, came);
     } catch (IOException broken) {
-      return; // it is too long all the same
+      return; // The request is rejected as too large either way.
     }
   }
 
-  /** Reads the fields up to the next file, and gives that; nothing where the form ends. */
+  /**
+   * Reads the fields up to the next file and returns that file, or empty at the end of the form.
+   */
   private static Optional<FormParts.Part> nextFile(FormParts parts, Came came) throws IOException {
     Optional<FormParts.Part> part = parts.next();
     while (part.isPresent() && part.get().fileName().isEmpty()) {
@@ -126,7 +131,10 @@ public class SentFiles {
     return part;
   }
 
-  /** Takes all that the form brings, unless a file comes in one that no page of ours has given. */
+  /**
+   * Attaches every file in the form. Returns false as soon as a file arrives without a valid CSRF
+   * token.
+   */
   private boolean isOurs(Who who, FormParts parts, Function<String, Where> where, Came came)
       throws IOException {
     Optional<FormParts.Part> file = nextFile(parts, came);
@@ -134,7 +142,9 @@ public class SentFiles {
       if (!CsrfCookie.ofThisService().ours(request, came.field(TOKEN))) {
         return false;
       }
-      if (!file.get().fileName().equals(Optional.of(""))) { // a field without a file has no name
+      if (!file.get()
+          .fileName()
+          .equals(Optional.of(""))) { // An empty file input has an empty file name.
         one(who, where.apply(came.field("to")), file.get(), came);
       }
       file = nextFile(parts, came);
@@ -162,7 +172,10 @@ public class SentFiles {
     }
   }
 
-  /** Whoever attaches to the answer of their agency goes on with that. */
+  /**
+   * Returns the redirect URL. A user who attached to their agency's return goes back to that
+   * return.
+   */
   private static String next(FilesView view, FilesFrame frame, Where where) {
     return Optional.of(where)
         .filter(Where.InCase.class::isInstance)
@@ -207,7 +220,7 @@ public class SentFiles {
                 SessionNote.of(request, limits, now.ofSessions()),
                 "sandbox",
                 SandboxNote.of(request)));
-    // bytes left on a connection would be taken for the next request
+    // Close the connection, because unread body bytes would be parsed as the next request.
     return Response.status(NOT_SO)
         .header("Connection", came.wrong().contains(TOO_MUCH) ? "close" : null)
         .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))

@@ -1,6 +1,6 @@
 /**
- * Files of a case, of a step and of a meeting: the pages that list them, taking them in and giving
- * them out. Imports shared, form, cases, meetings and casework.
+ * Pages that list, upload and download the files of a case, a step or a meeting. Depends on the
+ * shared web and form helpers, the case and meeting pages, and the application layer.
  */
 @NullMarked
 package org.candour.web.files;

@@ -14,17 +14,18 @@ import org.candour.time.On;
 import org.candour.time.When;
 
 /**
- * A date in three fields, with a time of day that may be left out. Days and times are London's.
+ * A date parsed from day, month and year fields, with an optional time. Dates and times are London
+ * time.
  *
- * @param when empty when all fields are empty
- * @param wrong what is wrong with it, after its name
+ * @param when the parsed value; empty if all fields are blank or the input is invalid
+ * @param wrong the error text, worded to follow the field's name
  */
 public record Dated(Optional<When> when, Optional<String> wrong) {
   private static final Pattern TIME = Pattern.compile("(\\d{1,2})(?:[:. ](\\d{2}))?\\s*(am|pm)?");
   private static final Pattern HOURS_ALONE = Pattern.compile("(\\d{1,2})(\\d{2})");
   private static final Pattern AFTER = Pattern.compile("\\s*(o['’]?\\s?clock)?[.\\s]*$");
 
-  /** An hour of which people leave out whether it is before or after midday. */
+  /** An hour that is ambiguous without am or pm. */
   private static final Pattern EITHER = Pattern.compile("[1-7]");
 
   private static final Pattern DAY = Pattern.compile("(\\d{1,2})(st|nd|rd|th)?");
@@ -32,7 +33,10 @@ public record Dated(Optional<When> when, Optional<String> wrong) {
   private static final int FOUR = 4;
   private static final Pattern MONTH = Pattern.compile("[a-z]{3,9}");
 
-  /** Reads {@code name-day}, {@code name-month}, {@code name-year} and {@code name-time}. */
+  /**
+   * Parses the fields {@code name-day}, {@code name-month}, {@code name-year} and {@code
+   * name-time}.
+   */
   public static Dated read(String name, Submitted said) {
     return of(
         said.text(name + "-day"),
@@ -54,7 +58,10 @@ public record Dated(Optional<When> when, Optional<String> wrong) {
     return date(day, month, year).map(d -> given(d, time)).orElse(bad("must be a real date"));
   }
 
-  /** The likelier one: a few years ahead may be planned, all others are past. */
+  /**
+   * Guesses the century of a two-digit year: a few years ahead may be planned, and the rest are in
+   * the past.
+   */
   private static String century(String year) {
     return Integer.parseInt(year) <= 40 ? "20" : "19";
   }
@@ -79,7 +86,7 @@ public record Dated(Optional<When> when, Optional<String> wrong) {
     return Integer.parseInt(day.matches() ? day.group(1) : text);
   }
 
-  /** A month as a number or by its name, as people write it. */
+  /** Parses a month given as a number or by name. */
   private static int month(String text) {
     String word = text.toLowerCase(Locale.UK);
     if (MONTH.matcher(word).matches()) {
@@ -110,7 +117,7 @@ public record Dated(Optional<When> when, Optional<String> wrong) {
     return AFTER.matcher(halves).replaceFirst("");
   }
 
-  /** A time of day as people type it, such as 2pm or 0930; empty for what is none, or either. */
+  /** Parses a time of day such as 2pm or 0930. Returns empty if it is invalid or ambiguous. */
   public static Optional<LocalTime> clock(String typed) {
     String plain = plain(typed.strip());
     return EITHER.matcher(plain).matches() ? Optional.empty() : time(plain);

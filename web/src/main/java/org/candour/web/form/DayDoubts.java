@@ -12,16 +12,16 @@ import org.candour.form.Field;
 import org.candour.framework.Framework;
 
 /**
- * Days that stand in an odd order, such as a death before the birth. It is asked once at the field;
- * whoever sends the same days again means them.
+ * Warns about dates in an implausible order, such as a death before the birth. The warning is shown
+ * once at the field; submitting the same dates again confirms them.
  *
- * @param beginning what begins the names of the fields
- * @param facts all that is known with what the form says
- * @param typed the facts that the form says
+ * @param beginning the field name prefix
+ * @param facts the known facts merged with the form's values
+ * @param typed the ids of the facts entered in the form
  */
 public record DayDoubts(
     String beginning, Framework framework, Facts facts, Set<String> typed, Submitted said) {
-  /** The hidden field that says which days were asked about. */
+  /** The hidden field that identifies the dates already warned about. */
   private static final String SURE = "sure";
 
   private List<DayOrder> broken() {
@@ -31,7 +31,7 @@ public record DayDoubts(
         .toList();
   }
 
-  /** What is asked of these days, unless it was asked already. */
+  /** Returns the warnings, unless the user has already seen them for these dates. */
   public List<FieldError> wrong() {
     return said.is(SURE, asked())
         ? List.of()
@@ -50,7 +50,9 @@ public record DayDoubts(
         : " Check both dates. If they are right, send the form again";
   }
 
-  /** The days in question, by a mark of them: other days are asked about anew. */
+  /**
+   * Returns a fingerprint of the questionable dates, so that different dates trigger a new warning.
+   */
   public String asked() {
     List<Field> days =
         broken().stream()

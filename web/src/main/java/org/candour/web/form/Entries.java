@@ -11,8 +11,8 @@ import org.candour.form.FieldKind;
 import org.candour.form.Part;
 
 /**
- * The entries of a group in a form. The page has room for so many; those that are left empty are
- * none. It works without script: entries beyond the first few wait in a fold.
+ * The rows of a repeating group in a form. The page has a fixed number of slots, and empty ones are
+ * ignored. It needs no JavaScript: slots after the first few are collapsed.
  */
 final class Entries {
   private static final int SHOWN = 2;
@@ -20,7 +20,10 @@ final class Entries {
 
   private Entries() {}
 
-  /** A chronology may have thousands: of one there is room for those there are, and some more. */
+  /**
+   * Returns the number of slots. A chronology may have thousands of rows, so it gets the existing
+   * ones plus some spare.
+   */
   static int room(String group, Field field, Submitted said, int spare) {
     return field.kind() != FieldKind.CHRONOLOGY
         ? field.most()
@@ -35,12 +38,12 @@ final class Entries {
                     .orElse(0));
   }
 
-  /** What begins the names of the fields of one entry, counted from 1. */
+  /** Returns the field name prefix of a row, numbered from 1. */
   static String name(String group, int number) {
     return group + "-" + number + "-";
   }
 
-  /** Reads the entries that have something in them. */
+  /** Parses the non-empty rows. */
   static FieldReading read(String group, Field field, Submitted said) {
     List<Map<String, Value>> rows = new ArrayList<>();
     for (int number = 1; number <= room(group, field, said, 0); number++) {
@@ -60,7 +63,7 @@ final class Entries {
     return rows.isEmpty() ? FieldReading.nothing() : FieldReading.of(new Value.Rows(rows));
   }
 
-  /** The entries as a page shows them: those that are filled, and room for more. */
+  /** Builds the view models of the filled rows and the spare slots. */
   static List<Question.Entry> shown(String group, Field field, Submitted said) {
     List<Question.Entry> all = new ArrayList<>();
     if (field.parts().isEmpty()) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.candour.web.shared.ReasonView;
 
 /**
- * What is wrong with a form, as the top of its page lists it. A rule that speaks of several fields
- * is said once, with the fields beneath it.
+ * The error summary at the top of a form page. A rule that concerns several fields is stated once,
+ * with the fields listed below it.
  */
 public record ErrorSummary(List<Group> groups) {
   public ErrorSummary {
@@ -16,29 +16,29 @@ public record ErrorSummary(List<Group> groups) {
   }
 
   /**
-   * One reason, or one rule with the fields it speaks of.
+   * One reason, or one rule with the fields it concerns.
    *
-   * @param rule what the rule says, with the remedy if it is the same for all its fields
+   * @param rule the rule's text, with the remedy if all its fields share one
    */
   public record Group(ReasonView rule, List<Line> lines) {
     public Group {
       lines = List.copyOf(lines);
     }
 
-    /** Whether one rule speaks of several fields. */
+    /** Whether the rule concerns several fields. */
     public boolean several() {
       return lines.size() > 1;
     }
   }
 
   /**
-   * One field with what is wrong.
+   * One field's error.
    *
-   * @param control the field, by its name in the form; empty when it speaks of none
+   * @param control the form field name; empty if the error concerns no field
    */
   public record Line(String control, String says, String remedy) {}
 
-  /** In the order in which they were found; those of one rule where its first one stood. */
+  /** Groups the errors by rule, in order of first occurrence. */
   public static ErrorSummary of(List<FieldError> wrong) {
     Map<String, List<FieldError>> byRule = new LinkedHashMap<>();
     for (FieldError one : wrong) {
@@ -67,7 +67,7 @@ public record ErrorSummary(List<Group> groups) {
             .toList());
   }
 
-  /** What is wrong with one control; empty when nothing is. */
+  /** Returns the error message for a control, or empty if it has none. */
   public String with(String control) {
     return groups.stream()
         .flatMap(g -> g.lines().stream())
@@ -77,7 +77,6 @@ public record ErrorSummary(List<Group> groups) {
         .orElse("");
   }
 
-  /** Whether there is nothing wrong. */
   public boolean isEmpty() {
     return groups.isEmpty();
   }

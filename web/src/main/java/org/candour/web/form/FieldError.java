@@ -8,17 +8,17 @@ import org.candour.web.shared.ReasonView;
 /**
  * One line of an error summary.
  *
- * @param control the field it speaks of, by its name in the form; empty when it speaks of none
- * @param yields whether it gives way to a reason that the person writes down
- * @param ruleSays what its rule says; empty when it rests on none
+ * @param control the form field name; empty if the error concerns no field
+ * @param yields whether the user can override it by giving a reason
+ * @param ruleSays the text of its rule; empty if it is not based on a rule
  */
 public record FieldError(String control, ReasonView reason, boolean yields, String ruleSays) {
-  /** Something that could not be read. */
+  /** Creates an error for invalid input. */
   public static FieldError input(String control, String says) {
     return new FieldError(control, new ReasonView(says, "", "", "", ""), false, "");
   }
 
-  /** A reason from the engine, about this control. */
+  /** Creates an error on a control from an engine refusal reason. */
   public static FieldError of(Reason reason, String control) {
     return new FieldError(
         control,
@@ -27,7 +27,7 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
         reason.rule().map(Rule::says).orElse(""));
   }
 
-  /** What is wrong with one control; empty when nothing is. */
+  /** Returns the error message for a control, or empty if it has none. */
   public static String with(String control, List<FieldError> all) {
     return all.stream()
         .filter(w -> w.control().equals(control))
@@ -36,7 +36,7 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
         .orElse("");
   }
 
-  /** In words; a rule that speaks of several fields is not said again at each of them. */
+  /** Returns the message, omitting the rule's text if the rule concerns several fields. */
   String says(List<FieldError> all) {
     String rule = reason.rule();
     boolean several =

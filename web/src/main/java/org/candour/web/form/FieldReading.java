@@ -7,13 +7,13 @@ import org.candour.form.Field;
 import org.candour.form.FieldKind;
 
 /**
- * What a form said about one field.
+ * The result of parsing one form field.
  *
- * @param value empty when nothing was said
- * @param wrong what could not be read, in words
+ * @param value the value; empty if the field was left blank
+ * @param wrong the error message if the input was invalid
  */
 public record FieldReading(Optional<Value> value, Optional<String> wrong) {
-  /** The answer that stands for "not known". */
+  /** The form value for "not known". */
   public static final String NOT_KNOWN = "not-known";
 
   private static final String NOT_KNOWN_LABEL = "Not known";
@@ -30,7 +30,7 @@ public record FieldReading(Optional<Value> value, Optional<String> wrong) {
     return new FieldReading(Optional.empty(), Optional.of(says));
   }
 
-  /** Reads a field that stands in the form under this name. */
+  /** Parses the field that has the given name in the form. */
   public static FieldReading of(String name, Field field, Submitted said) {
     FieldReading plain = plain(name, field, said);
     boolean unknown = said.is(name + "-unknown", "yes") && !plain.equals(of(new Value.NotKnown()));
@@ -52,7 +52,7 @@ public record FieldReading(Optional<Value> value, Optional<String> wrong) {
         : both(field, "is answered", field.none().orElse(""));
   }
 
-  /** Two answers to one question: which of them is meant only the person can say. */
+  /** Reports two conflicting answers to one question, which only the user can resolve. */
   private static FieldReading both(Field field, String one, String other) {
     String which =
         one.startsWith("“") ? "For “" + field.label() + "” " : "“" + field.label() + "” ";
@@ -68,7 +68,7 @@ public record FieldReading(Optional<Value> value, Optional<String> wrong) {
     };
   }
 
-  /** A date, or the year alone or with its month where no more is known. */
+  /** Parses a full date, or a partial one: a year, or a year and month. */
   private static FieldReading day(String name, Field field, Submitted said) {
     Question.Parts parts = Question.Parts.of(name, said);
     if (parts.year().isEmpty() || (parts.month().isEmpty() && !parts.day().isEmpty())) {
@@ -105,7 +105,7 @@ public record FieldReading(Optional<Value> value, Optional<String> wrong) {
     return field.kind().read(text).map(FieldReading::of).orElseGet(() -> wrong(asked(field)));
   }
 
-  /** Whether "not known" is one of the buttons, and no option of the framework has its name. */
+  /** Whether "not known" is one of the buttons and no framework option has the same id. */
   private static boolean offersNotKnown(Field field) {
     return (field.kind() == FieldKind.YES_NO || field.kind() == FieldKind.CHOICE)
         && field.options().stream().noneMatch(o -> o.id().equals(NOT_KNOWN));

@@ -9,17 +9,15 @@ import org.candour.criteria.Value;
 import org.candour.form.Ask;
 import org.candour.form.Field;
 
-/**
- * The answers of a form to a list of fields, with what could not be read. Order is the framework's.
- */
+/** A form's parsed answers to a list of fields, with any errors, in framework order. */
 public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
-  /** What begins the names of fields that hold facts of the case. */
+  /** The name prefix of fields that hold case facts. */
   public static final String FACT = "fact-";
 
-  /** What begins the names of fields that hold answers to a question of a step. */
+  /** The name prefix of fields that hold answers to a step's questions. */
   public static final String ANSWER = "answer-";
 
-  /** Reads these fields, which stand in the form under this beginning. */
+  /** Parses the given fields, whose form names start with the given prefix. */
   public static FormAnswers read(String beginning, List<Field> fields, Submitted said) {
     Map<String, Value> values = new LinkedHashMap<>();
     List<FieldError> wrong = new ArrayList<>();
@@ -33,7 +31,7 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
     return new FormAnswers(values, wrong);
   }
 
-  /** Reads the answers to these questions and what their rules say of them. */
+  /** Parses the answers to the given questions and validates them against their rules. */
   public static FormAnswers of(List<Ask> asks, Submitted said) {
     FormAnswers read = read(ANSWER, asks.stream().map(Ask::field).toList(), said);
     List<FieldError> wrong = new ArrayList<>(read.wrong());

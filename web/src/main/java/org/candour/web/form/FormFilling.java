@@ -14,13 +14,13 @@ import org.candour.time.At;
 import org.candour.time.Civil;
 import org.candour.time.When;
 
-/** Values that are known, as a form would have sent them. */
+/** Converts known values to form data, for prefilling a form. */
 public final class FormFilling {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("H:mm");
 
   private FormFilling() {}
 
-  /** A form in which these fields have these values. */
+  /** Returns form data in which the given fields have the given values. */
   public static Submitted with(String beginning, List<Field> fields, Map<String, Value> values) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     for (Field field : fields) {

@@ -3,16 +3,16 @@ package org.candour.web.form;
 import java.util.List;
 import java.util.Locale;
 
-/** Where somebody is with a form that they check before they send it. */
+/** The stage of a form that the user checks before submitting. */
 public enum FormStage {
-  /** The questions. */
+  /** Entering the answers. */
   FORM,
-  /** What was answered, to read once more. */
+  /** Checking the answers. */
   CHECK,
-  /** It is to be done. */
+  /** Executing the command. */
   SEND;
 
-  /** Where a sent form leads to: with anything wrong in it, back to the questions. */
+  /** Returns the stage that a submission leads to. Any error leads back to the form. */
   public static FormStage of(Submitted said, List<FieldError> wrong) {
     if (said.is("stage", "change") || !wrong.isEmpty()) {
       return FORM;
@@ -20,7 +20,7 @@ public enum FormStage {
     return said.is("stage", "send") ? SEND : CHECK;
   }
 
-  /** As templates are named. */
+  /** Returns the name of the stage's template. */
   public String template() {
     return name().toLowerCase(Locale.ROOT);
   }

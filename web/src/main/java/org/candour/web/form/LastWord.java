@@ -2,9 +2,9 @@ package org.candour.web.form;
 
 import org.candour.casework.cases.CaseView;
 
-/** Who said last what is known of a case. */
+/** Finds who last recorded a fact of a case. */
 public record LastWord(CaseView view) {
-  /** Their name, to begin a sentence with. */
+  /** Returns that user's name, capitalised to start a sentence. */
   public String on(String fact) {
     return view.history().stream()
         .filter(entry -> entry.what().answers().containsKey(fact))

@@ -5,9 +5,9 @@ import java.util.Map;
 import org.candour.criteria.Value;
 import org.candour.form.Field;
 
-/** A question and its answer, as a line to read. */
+/** A question and its answer, formatted for display. */
 public record Line(String label, String answer) {
-  /** The lines for these fields, in their order; a field without an answer says so. */
+  /** Returns a line for each field, in order. Unanswered fields are marked as such. */
   public static List<Line> of(List<Field> fields, Map<String, Value> values) {
     return fields.stream().map(f -> new Line(f.label(), words(f, values))).toList();
   }
@@ -17,7 +17,7 @@ public record Line(String label, String answer) {
     return value == null ? "Not answered" : words(field, value);
   }
 
-  /** A value in words: a choice by its label, a personal value by what it holds. */
+  /** Formats a value: a choice by its label, and a personal value by its content. */
   public static String words(Field field, Value value) {
     return field.words(value);
   }

@@ -5,10 +5,12 @@ import java.util.Set;
 import org.candour.engine.progress.Offer;
 import org.candour.web.shared.ReasonView;
 
-/** A choice with why it is refused; a refused one is shown, greyed, never hidden. */
+/**
+ * An option with any reasons why it is refused. A refused option is shown greyed out, never hidden.
+ */
 public record OptionView(
     String id, String label, String note, boolean open, boolean picked, List<ReasonView> refused) {
-  /** For a form in which this option was picked. */
+  /** Builds the option, selected if its id is the one picked. */
   public static OptionView of(Offer.Choice choice, String picked) {
     boolean open = choice.refused().stream().allMatch(ReasonView::yields);
     return new OptionView(
@@ -20,6 +22,6 @@ public record OptionView(
         ReasonView.of(choice.refused()));
   }
 
-  /** The names that the engine gives to a choice of an option, an outcome or an answer. */
+  /** The engine's field names for the choice of an option, an outcome or an answer. */
   public static final Set<String> FIELDS = Set.of("option", "outcome", "answer");
 }

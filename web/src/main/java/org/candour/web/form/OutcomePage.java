@@ -9,7 +9,10 @@ import java.util.function.Function;
 import org.candour.casework.command.Outcome;
 import org.candour.rule.Reason;
 
-/** From what became of a command to the page that says so. Whatever was typed is still there. */
+/**
+ * Maps a command's outcome to a response. If the command failed, the form is shown again with the
+ * user's input.
+ */
 public final class OutcomePage {
   private static final int REFUSED = 422;
   private static final int CHANGED = 409;
@@ -17,9 +20,9 @@ public final class OutcomePage {
   private OutcomePage() {}
 
   /**
-   * The answer to a command.
+   * Returns the response for an outcome.
    *
-   * @param again shows the form again with this status and these reasons
+   * @param again shows the form again with the given status and reasons
    */
   public static <T> Response of(
       Outcome<T> outcome,
@@ -31,7 +34,7 @@ public final class OutcomePage {
     return again.apply(outcome instanceof Outcome.Refused<T> ? REFUSED : CHANGED, against(outcome));
   }
 
-  /** What stands against a command that was not carried out; nothing once it was. */
+  /** Returns the reasons why a command was not executed, or none if it was. */
   public static List<Reason> against(Outcome<?> outcome) {
     if (outcome instanceof Outcome.Done<?>) {
       return List.of();

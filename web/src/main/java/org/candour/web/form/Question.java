@@ -9,16 +9,16 @@ import org.candour.form.FieldKind;
 import org.candour.rule.Rule;
 
 /**
- * A question of the framework as a page shows it, with what was answered so far.
+ * View model of a framework question, with the answer entered so far.
  *
- * @param name of its field in the form
- * @param kind how it is shown: radios, date, moment, number, text or narrative
- * @param rule the id of the rule that asks for it, empty when the answer is optional
- * @param none what an explicit none is called; empty when none is not an answer
- * @param saidNone whether it was answered with none
- * @param entries the entries of a group
- * @param value the text answered; dates have theirs in parts
- * @param error what is wrong with the answer
+ * @param name the form field name
+ * @param kind the widget: radios, date, moment, number, text or narrative
+ * @param rule the id of the rule that requires an answer; empty if the answer is optional
+ * @param none the label of an explicit "none"; empty if that is not an allowed answer
+ * @param saidNone whether it was answered with "none"
+ * @param entries the rows of a repeating group
+ * @param value the text answer; dates use {@code parts} instead
+ * @param error the validation message
  */
 public record Question(
     String name,
@@ -46,24 +46,24 @@ public record Question(
   }
 
   /**
-   * One entry of a group.
+   * One row of a repeating group.
    *
-   * @param number counted from 1
-   * @param shown whether the page shows it at once; the others wait in a fold
+   * @param number the row number, from 1
+   * @param shown whether it is visible at once; other rows are collapsed
    */
   public record Entry(int number, boolean shown, List<Question> asks) {}
 
-  /** The entries that wait in a fold. */
+  /** Returns the collapsed rows. */
   public List<Entry> more() {
     return entries.stream().filter(entry -> !entry.shown()).toList();
   }
 
-  /** One of the answers to pick from. */
+  /** A selectable option. */
   public record Pick(String value, String label, boolean picked) {}
 
-  /** A date as it was typed. */
+  /** The fields of a date, as typed. */
   public record Parts(String day, String month, String year, String time) {
-    /** As it stands in a form. */
+    /** Reads the date fields with the given name from the form. */
     public static Parts of(String name, Submitted said) {
       return new Parts(
           said.text(name + "-day"),
@@ -73,7 +73,7 @@ public record Question(
     }
   }
 
-  /** A field of the framework under this name. */
+  /** Builds the question for a framework field, under the given form field name. */
   public static Question of(
       String name,
       Field field,
@@ -100,7 +100,7 @@ public record Question(
         FieldError.with(name, wrong));
   }
 
-  /** The same, but an answer has to be given. */
+  /** Returns a copy that requires an answer. */
   public Question asRequired() {
     return new Question(
         name,
@@ -128,7 +128,7 @@ public record Question(
   private static String kind(FieldKind kind) {
     return switch (kind) {
       case YES_NO, CHOICE -> "radios";
-      case CHRONOLOGY -> "group"; // where no agency writes it, it is a few entries
+      case CHRONOLOGY -> "group"; // Outside an agency's return, a chronology has only a few rows.
       default -> kind.name().toLowerCase(Locale.ROOT);
     };
   }

@@ -12,31 +12,34 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.Pages;
 
 /**
- * What is told to whoever sends a form for something that was done meanwhile: who was quicker, and
- * what they had written themselves.
+ * The notice shown when a form is submitted for a step that was completed in the meantime. It says
+ * who completed it and shows the user's unsaved text.
  *
- * @param who it was, to begin a sentence with
- * @param href the page on which it stands
- * @param texts what was written and is recorded nowhere
+ * @param who who completed it, capitalised to start a sentence
+ * @param href the URL of the page that shows it
+ * @param texts the submitted texts that were not recorded
  */
 public record Quicker(String who, String what, String when, String href, List<String> texts) {
   private static final int CHANGED = 409;
 
-  /** So soon after, with nothing else in it, it is the same press of the button. */
+  /** Within this time, a repeat with no new text counts as a double submission. */
   private static final Duration PRESS = Duration.ofMinutes(10);
 
   public Quicker {
     texts = List.copyOf(texts);
   }
 
-  /** What was last recorded of this step; empty when nothing was. */
+  /** Returns the step's latest entry, if any. */
   private static Optional<Entry> last(CaseView view, StepOf step) {
     return view.history().stream()
         .filter(entry -> StepOf.in(entry.what()).equals(Optional.of(step)))
         .reduce((earlier, later) -> later);
   }
 
-  /** Whether this person did just that a moment ago: a second press leads where the first did. */
+  /**
+   * Whether this user has just recorded the same thing, so that the repeat can redirect as the
+   * first submission did.
+   */
   public static boolean pressedTwice(CaseView view, StepOf step, Submitted said) {
     return last(view, step)
         .filter(entry -> entry.stamp().by().person().equals(view.caller().who().person()))
@@ -47,7 +50,7 @@ public record Quicker(String who, String what, String when, String href, List<St
         .isPresent();
   }
 
-  /** The page that says so; empty when nobody did anything of the kind. */
+  /** Returns the 409 page with the notice, or empty if nothing has been recorded for the step. */
   public static Optional<Response> page(
       Pages pages, Page page, CaseView view, StepOf step, String href, Submitted said) {
     return of(view, step, href, said)

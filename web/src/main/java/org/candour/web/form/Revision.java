@@ -13,10 +13,10 @@ import org.candour.criteria.Value;
 import org.candour.form.Field;
 
 /**
- * Stored answers as a form changes them: only what somebody touched in it, and not what another
- * person changed while they had it open.
+ * A three-way merge of a form with the stored answers. Only the fields that the user edited are
+ * saved, so changes made by others while the form was open are not overwritten.
  *
- * @param stored what stands now
+ * @param stored the current values
  */
 public record Revision(
     String beginning, List<Field> fields, Map<String, Value> stored, Submitted said) {
@@ -27,12 +27,15 @@ public record Revision(
     return Shown.of(fields, stored);
   }
 
-  /** A page that does not say what it showed is taken to be as things are now. */
+  /**
+   * Returns the fingerprints of the values that the form showed. If it sent none, the current
+   * values are assumed.
+   */
   private Shown then() {
     return Shown.in(said).orElseGet(this::now);
   }
 
-  /** The fields that were changed in the form. */
+  /** Returns the fields that the user edited. */
   public List<Field> touched() {
     Shown then = then();
     return fields.stream()
@@ -40,7 +43,7 @@ public record Revision(
         .toList();
   }
 
-  /** The answers to be recorded: those that were changed, and to something else than stands. */
+  /** Returns the answers to record: those that were edited and differ from the stored value. */
   public Map<String, Value> changes() {
     Shown now = now();
     Map<String, Value> changes = new LinkedHashMap<>();
@@ -54,9 +57,10 @@ public record Revision(
   }
 
   /**
-   * What somebody else changed to something else meanwhile.
+   * Returns an error for each edited field that another user has since changed to a different
+   * value.
    *
-   * @param who says of a field who did that
+   * @param who returns the name of the user who changed a field
    */
   public List<FieldError> overtaken(Function<Field, String> who) {
     Shown now = now();
@@ -81,7 +85,7 @@ public record Revision(
         + " Change it if theirs is right, or save it again to keep yours";
   }
 
-  /** What was left empty that had an answer in the form. */
+  /** Returns the ids of the fields that had an answer and were left blank. */
   public List<String> cleared() {
     return touched().stream()
         .filter(field -> reading(field).equals(FieldReading.nothing()))
@@ -89,7 +93,7 @@ public record Revision(
         .toList();
   }
 
-  /** What was answered and is now left empty: that says nothing, so it is asked what is meant. */
+  /** Returns an error for each cleared field, because a blank is ambiguous. */
   public List<FieldError> emptied() {
     List<FieldError> emptied = new ArrayList<>();
     for (Field field : touched()) {
@@ -105,7 +109,10 @@ public record Revision(
     return emptied;
   }
 
-  /** The form as it is shown again: what was touched as it was typed, all else as it stands now. */
+  /**
+   * Returns the form data to redisplay: edited fields as typed, and the rest with their current
+   * values.
+   */
   public Submitted shownAgain() {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     form.putAll(said.fields());
@@ -116,7 +123,7 @@ public record Revision(
     return new Submitted(form);
   }
 
-  /** What the form shows now, to be sent back with it. */
+  /** Returns the fingerprints of the current values, for the form's hidden field. */
   public String shown() {
     return now().written();
   }

@@ -11,13 +11,13 @@ import org.candour.form.Field;
 import org.candour.proof.Octets;
 
 /**
- * What a form showed of answers that are stored, by a short mark of each. The form sends it back,
- * so that what somebody left alone is told from what they changed, however old their page is.
+ * Short hashes of the stored answers that a form displayed. The form sends them back, so that
+ * edited fields can be told from untouched ones however stale the page is.
  *
- * @param marks by the id of the field; a field without an answer has none
+ * @param marks the fingerprints by field id; unanswered fields have none
  */
 public record Shown(Map<String, String> marks) {
-  /** The hidden field that holds it. */
+  /** The name of the hidden field that holds the fingerprints. */
   public static final String NAME = "shown";
 
   private static final int LENGTH = 12;
@@ -26,7 +26,7 @@ public record Shown(Map<String, String> marks) {
     marks = Map.copyOf(marks);
   }
 
-  /** These answers, as a form shows them. */
+  /** Calculates the fingerprints of the answers as a form displays them. */
   public static Shown of(List<Field> fields, Map<String, Value> stored) {
     Submitted asShown = FormFilling.with("", fields, stored);
     Map<String, String> marks = new TreeMap<>();
@@ -36,7 +36,7 @@ public record Shown(Map<String, String> marks) {
     return new Shown(marks);
   }
 
-  /** What the page showed from which this was sent; empty when it does not say. */
+  /** Reads the fingerprints that a form sent, or returns empty if it has no such field. */
   public static Optional<Shown> in(Submitted said) {
     return said.fields().containsKey(NAME)
         ? Optional.of(
@@ -48,7 +48,7 @@ public record Shown(Map<String, String> marks) {
         : Optional.empty();
   }
 
-  /** As it stands in the hidden field. */
+  /** Serialises the fingerprints for the hidden field. */
   public String written() {
     return new TreeMap<>(marks)
         .entrySet().stream()
@@ -56,12 +56,12 @@ public record Shown(Map<String, String> marks) {
             .collect(Collectors.joining(","));
   }
 
-  /** Whether the field had this answer, or had none and got none. */
+  /** Whether the submitted value equals the displayed one, including when both are blank. */
   boolean had(String field, FieldReading reading) {
     return reading.wrong().isEmpty() && mark(reading).equals(of(field));
   }
 
-  /** Whether the field had the same answer in another page. */
+  /** Whether the field has the same fingerprint in both sets. */
   boolean agrees(String field, Shown other) {
     return of(field).equals(other.of(field));
   }

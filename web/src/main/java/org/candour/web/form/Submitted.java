@@ -12,33 +12,33 @@ import org.candour.edge.RequestKey;
 import org.candour.form.Typed;
 import org.candour.tenancy.PersonId;
 
-/** What a form sent, as text. Absent and blank are the same. */
+/** The submitted fields of a form, as text. Absent and blank fields are treated alike. */
 public record Submitted(MultivaluedMap<String, String> fields) {
   private static final Set<String> OURS = Set.of("csrf", "stage", "key", "page-title");
 
-  /** One named text that goes on to the next page unseen. */
+  /** A value passed on to the next page in a hidden field. */
   public record Carried(String name, String value) {}
 
-  /** A form that nobody has sent yet. */
+  /** Returns empty form data, for a form that has not been submitted. */
   public static Submitted nothing() {
     return new Submitted(new MultivaluedHashMap<>());
   }
 
-  /** The text of a field, without the space around it. */
+  /** Returns a field's text, stripped of surrounding whitespace. */
   public String text(String name) {
     String value = fields.getFirst(name);
     return value == null ? "" : Typed.stripped(value);
   }
 
-  /** The person named in a field; nobody when it names none that there could be. */
+  /** Returns the person id in a field, or empty if it is not a valid id. */
   public Optional<PersonId> person(String name) {
     return PersonId.of(text(name));
   }
 
   /**
-   * What tells a second press of the button from a second act; none when the form has none.
+   * Returns the form's idempotency key, if it has one.
    *
-   * @throws BadRequestException when it is none that a page of ours gave
+   * @throws BadRequestException if the key is malformed
    */
   public Optional<String> key() {
     Optional<String> key = Optional.of(text("key")).filter(k -> !k.isEmpty());
@@ -48,17 +48,17 @@ public record Submitted(MultivaluedMap<String, String> fields) {
     return key;
   }
 
-  /** Every text sent under one name. */
+  /** Returns all values submitted under one name. */
   public List<String> all(String name) {
     return fields.getOrDefault(name, List.of());
   }
 
-  /** Whether a field has exactly this text. */
+  /** Whether a field has exactly the given text. */
   public boolean is(String name, String value) {
     return text(name).equals(value);
   }
 
-  /** All that was answered, to be carried on. */
+  /** Returns the non-blank answers, for passing on in hidden fields. */
   public List<Carried> carried() {
     return fields.entrySet().stream()
         .filter(e -> !OURS.contains(e.getKey()))
@@ -67,7 +67,7 @@ public record Submitted(MultivaluedMap<String, String> fields) {
         .toList();
   }
 
-  /** The names that begin like this, without the beginning. */
+  /** Returns the field names that start with the prefix, with the prefix removed. */
   public Set<String> after(String beginning) {
     return fields.keySet().stream()
         .filter(n -> n.startsWith(beginning))

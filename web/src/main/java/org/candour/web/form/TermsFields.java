@@ -12,12 +12,12 @@ import org.candour.journal.Basis;
 import org.candour.rule.Reason;
 
 /**
- * How an act is put: done now through the service, or reported as having happened; with a reason
- * where a rule asks for one; resting on what the person saw.
+ * The form fields common to commands: whether the act is done now or reported afterwards, any
+ * override reason, and the version that the user saw.
  *
- * @param asksWhy whether a rule lets it through for a reason
- * @param seen the tag of the view it rests on
- * @param key tells a second press of the button from a second act
+ * @param asksWhy whether a rule can be overridden with a reason
+ * @param seen the version tag for optimistic locking
+ * @param key the idempotency key
  */
 public record TermsFields(
     boolean report,
@@ -33,7 +33,7 @@ public record TermsFields(
   private static final String SEEN = "seen";
   private static final Set<String> BASES = Set.of("", "act", "report");
 
-  /** For a page. */
+  /** Builds the view model. */
   public static TermsFields of(
       Submitted said, boolean asksWhy, String seen, List<FieldError> wrong) {
     return new TermsFields(
@@ -47,7 +47,10 @@ public record TermsFields(
         UUID.randomUUID().toString());
   }
 
-  /** The terms that a form gives, once {@link #wrong} has nothing to say. */
+  /**
+   * Returns the command options that a form specifies. Call only after {@link #wrong} has returned
+   * no errors.
+   */
   public static Terms terms(Submitted said) {
     boolean report = said.is("basis", "report");
     return new Terms(
@@ -58,12 +61,12 @@ public record TermsFields(
         said.key());
   }
 
-  /** Whether the form says which state of things its sender had before them. */
+  /** Whether the form includes the version tag of the state that the user saw. */
   public static boolean restsOnWhatWasSeen(Submitted said) {
     return !said.text(SEEN).isEmpty();
   }
 
-  /** What an act that rests on what was seen is told when its form does not say what that was. */
+  /** Returns the error for a command that needs a version tag when the form has none. */
   public static FieldError unseen() {
     return FieldError.of(
         new Reason(
@@ -79,14 +82,14 @@ public record TermsFields(
         "");
   }
 
-  /** What is wrong with a reason in the person's own words: it is as long as a narrative may be. */
+  /** Checks that a free-text reason is no longer than a narrative may be. */
   public static List<FieldError> overlong(String field, Submitted said) {
     return Typed.length(said.text(field)) <= FieldKind.LONGEST_NARRATIVE
         ? List.of()
         : List.of(FieldError.input(field, "The reason must be 20,000 characters or fewer"));
   }
 
-  /** What is wrong with how the act is put: when it is said to have happened, and why. */
+  /** Validates the basis, the time of a reported act and the override reason. */
   public static List<FieldError> wrong(Submitted said) {
     List<FieldError> wrong = new ArrayList<>(overlong(WHY, said));
     if (!BASES.contains(said.text("basis"))) {

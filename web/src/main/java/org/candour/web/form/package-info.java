@@ -1,6 +1,6 @@
 /**
- * Questions of a framework as fields of a page, and a submitted page as values. Imports shared and
- * the core.
+ * Renders a framework's questions as form fields, and parses submitted forms into values. Depends
+ * on the shared web helpers and the core.
  */
 @NullMarked
 package org.candour.web.form;

@@ -6,9 +6,9 @@ import org.apache.velocity.runtime.Renderable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Escapes whatever a template inserts, judged by its value and never by its name, so that nothing
- * can fail open. Velocity's own handler leaves {@code '} alone and escapes the bodies of macros
- * twice.
+ * HTML-escapes every value that a template inserts, to prevent XSS. It decides by the value's type
+ * and never by its name, so it cannot fail open. Velocity's own handler does not escape {@code '}
+ * and escapes macro bodies twice.
  */
 public final class Escaping implements ReferenceInsertionEventHandler {
   @Override
@@ -17,7 +17,10 @@ public final class Escaping implements ReferenceInsertionEventHandler {
     return value == null || asItStands(value) ? value : escaped(value.toString());
   }
 
-  /** Blocks were escaped when they were rendered; numbers and truths hold no markup. */
+  /**
+   * Whether the value needs no escaping: blocks were escaped when rendered, and numbers and
+   * booleans contain no markup.
+   */
   private static boolean asItStands(Object value) {
     return value instanceof SafeHtml
         || value instanceof Renderable
@@ -25,7 +28,7 @@ public final class Escaping implements ReferenceInsertionEventHandler {
         || value instanceof Boolean;
   }
 
-  /** The text with the five characters that mean something in markup written as references. */
+  /** Replaces the five HTML special characters with character references. */
   public static String escaped(String text) {
     StringBuilder out = new StringBuilder(text.length() + 16);
     for (int i = 0; i < text.length(); i++) {

@@ -1,4 +1,4 @@
-/** Text made safe to stand in a page. */
+/** HTML escaping for templates. */
 @NullMarked
 package org.candour.web.html;
 

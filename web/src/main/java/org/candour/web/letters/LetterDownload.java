@@ -17,7 +17,7 @@ import org.candour.edge.Heavy;
 import org.candour.edge.LetterAnswer;
 import org.candour.web.shared.PageCallers;
 
-/** A letter as a Word document. No page, so no controller. */
+/** Downloads a letter as a Word document. It renders no page, so it is not an MVC controller. */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: national|agency|referrer}")
 @RequestScoped

@@ -15,7 +15,7 @@ import org.candour.web.cases.CaseHead;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The letters that can be written from a case. */
+/** Lists the letters that can be generated from a case. */
 @Path("p/{partnership}/cases/{reference}/letters")
 @Controller
 @RequestScoped

@@ -11,7 +11,7 @@ import org.candour.web.cases.CaseHead;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 
-/** To whom letters about each review of a case can go. */
+/** View model of the possible letter recipients for each review of a case. */
 public record LettersPage(CaseHead head, List<OfReview> reviews) {
 
   /** The letters of one review. */

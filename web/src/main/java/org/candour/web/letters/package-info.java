@@ -1,4 +1,4 @@
-/** Letters filled in from a case. */
+/** Letters generated from a case. */
 @NullMarked
 package org.candour.web.letters;
 

@@ -19,7 +19,10 @@ import org.candour.edge.Pace;
 import org.candour.edge.Paced;
 import org.candour.web.shared.PageCallers;
 
-/** The lists of cases and of what is due as spreadsheets. No page, so no controller. */
+/**
+ * Downloads the case list and the deadline list as spreadsheets. It renders no page, so it is not
+ * an MVC controller.
+ */
 @Path("p/{partnership}/spreadsheets")
 @RequestScoped
 public class ListDownloads {
@@ -30,9 +33,10 @@ public class ListDownloads {
   String partnership = "";
 
   /**
-   * Those of the list.
+   * Downloads the case list.
    *
-   * @param found the references of those that were found by a name: it stands in no address
+   * @param found the references of the cases found by a name search, which keeps the name out of
+   *     the URL
    */
   @GET
   @Path("cases")
@@ -50,7 +54,7 @@ public class ListDownloads {
                 found.stream().limit(PageOfCases.SIZE).toList()));
   }
 
-  /** What is due, as the work list shows it. */
+  /** Downloads the deadlines as the work list shows them. */
   @GET
   @Path("deadlines")
   @Paced(Pace.EXPORT)

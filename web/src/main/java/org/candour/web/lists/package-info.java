@@ -1,4 +1,4 @@
-/** Lists as spreadsheets, with the filter that is set on their pages. */
+/** Spreadsheet downloads of lists, with the same filters as their pages. */
 @NullMarked
 package org.candour.web.lists;
 

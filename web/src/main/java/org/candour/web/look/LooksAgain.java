@@ -14,8 +14,8 @@ import java.io.ByteArrayInputStream;
 import org.candour.web.shared.KeptHere;
 
 /**
- * At the address that {@link OwnAddress} gave to the answer of a form, that form is answered as it
- * was sent, however often the page is asked for. One that is kept no longer leaves the empty form.
+ * Replays a saved form as a POST whenever the preview URL issued by {@link OwnAddress} is
+ * requested. If the saved form has expired, the request stays a GET and shows the empty form.
  */
 @Provider
 @PreMatching

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Takes a form that writes nothing unless its stage is "send". Until then it is answered by a page
- * with an address of its own, so that whoever goes on from there and back finds it again.
+ * Marks a handler that writes nothing unless the form's stage is "send". Earlier stages get a page
+ * with its own URL, so that the browser's Back button works.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

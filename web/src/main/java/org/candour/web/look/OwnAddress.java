@@ -18,9 +18,8 @@ import org.candour.web.shared.KeptHere;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a browser on to the address of the page that answers its form, where nothing is written by
- * it. Browsers do not send a form again when somebody goes back: they show an error of their own.
- * What was sent is kept for that page, and stands in no address.
+ * Redirects a POST that writes nothing to a preview URL, because browsers show an error instead of
+ * resubmitting a form on Back. The form data is saved for that page and never appears in the URL.
  */
 @Provider
 @Priority(OwnAddress.ONCE_THEY_HAVE_SIGNED_IN)

@@ -1,4 +1,6 @@
-/** Forms that look before anything is done: the page that answers one has an address of its own. */
+/**
+ * Post/Redirect/Get for forms that have a preview stage, which gives the preview page its own URL.
+ */
 @NullMarked
 package org.candour.web.look;
 

@@ -31,7 +31,7 @@ import org.candour.web.shared.Pages;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
-/** How somebody is told by mail; for the business unit also what did not go out. */
+/** Manages the user's email preferences. For the business unit it also lists failed deliveries. */
 @Path("p/{partnership}/mail")
 @Controller
 @RequestScoped

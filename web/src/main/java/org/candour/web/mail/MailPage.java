@@ -14,10 +14,10 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 
 /**
- * The page about mail.
+ * View model of the email page.
  *
- * @param from the address that mails come from; empty where this service sends none
- * @param address of whoever looks; empty for none
+ * @param from the sender address; empty if this installation sends no email
+ * @param address the user's email address; empty if they have none
  */
 public record MailPage(
     String action,
@@ -33,10 +33,10 @@ public record MailPage(
   private static final String MAIL = "mail";
 
   /**
-   * A mail that did not go out.
+   * An email that was not delivered.
    *
-   * @param again the mail to send again; empty where it is tried by itself
-   * @param next when that is
+   * @param again the id of the email to resend; empty if it will be retried automatically
+   * @param next the time of the next retry
    */
   public record Row(
       Link who,
@@ -47,15 +47,17 @@ public record MailPage(
       String again,
       String next) {}
 
-  /** What it was to tell, with its case; without an address for none. */
+  /**
+   * A notification in the email, with a link to its case. The link has no URL if there is no case.
+   */
   public record About(String says, Link in) {}
 
-  /** Whether this service sends any. */
+  /** Whether this installation sends email. */
   public boolean sends() {
     return !from.isEmpty();
   }
 
-  /** The page of the programs that are told. */
+  /** Returns the URL of the webhooks page. */
   public String callbacks() {
     return action.replaceFirst("/mail$", "/callbacks");
   }
@@ -64,7 +66,10 @@ public record MailPage(
     return Addresses.of("p", caller.who().partnership().value(), MAIL);
   }
 
-  /** What was sent; empty for nothing that the page offers. */
+  /**
+   * Builds the command from the submitted form, or returns empty if it names no supported
+   * operation.
+   */
   static Optional<Command.OnMail> command(Submitted said) {
     if (!said.text(MAIL).isEmpty()) {
       return Optional.of(new Command.SendAgain(said.text(MAIL)));

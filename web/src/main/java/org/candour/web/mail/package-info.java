@@ -1,4 +1,7 @@
-/** How people are told by mail, and what did not go out. Imports shared, form and casework. */
+/**
+ * The page for email preferences and failed deliveries. Depends on the shared web and form helpers
+ * and on the application layer.
+ */
 @NullMarked
 package org.candour.web.mail;
 

@@ -33,7 +33,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Puts a decision of a review on the agenda of a meeting, one that is set already or a new one. */
+/** Puts a review's decision on the agenda of an existing or a new meeting. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/plan-meeting")
 @Controller
 @RequestScoped
@@ -81,7 +81,10 @@ public class AgendaController {
         (status, reasons) -> again(status, security, said, reasons));
   }
 
-  /** A new meeting is set together with its item, so that none stays behind without one. */
+  /**
+   * Adds the item. A new meeting is created together with its item, so that a refusal leaves no
+   * empty meeting behind.
+   */
   private Outcome<MeetingView> listed(Who who, AgendaForm filled, Terms terms) {
     return filled.called()
         ? casework

@@ -30,7 +30,7 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 import org.candour.web.shared.Addresses;
 
-/** The form that sets the meeting at which a body takes a decision of a review. */
+/** The form that chooses or schedules the meeting at which a body takes a review's decision. */
 record AgendaForm(
     CaseView view,
     Caller caller,
@@ -43,7 +43,7 @@ record AgendaForm(
   private static final String NEW = "new";
   private static final String STARTS = "starts";
 
-  /** The form, if that step is decided by a body, or a disagreement on it is settled by one. */
+  /** Returns the form if a body decides the step or settles a disagreement on it. */
   static Optional<AgendaForm> of(
       CaseView view,
       Caller caller,
@@ -78,7 +78,7 @@ record AgendaForm(
     return new AgendaForm(view, caller, review, step, owner, its, Map.of(), said);
   }
 
-  /** The same with what is to be said of the days that can be chosen. */
+  /** Returns a copy with the warnings for the selectable dates. */
   AgendaForm knowing(Function<Set<LocalDate>, Map<LocalDate, List<String>>> proposed) {
     Set<LocalDate> days =
         Stream.concat(
@@ -89,7 +89,7 @@ record AgendaForm(
     return new AgendaForm(view, caller, review, step, owner, meetings, proposed.apply(days), said);
   }
 
-  /** What is said of the day of a new meeting before it is set. */
+  /** Returns the warnings about a new meeting's date. */
   ProposedDay proposed() {
     Optional<When> when = called() ? Dated.read(STARTS, said).when() : Optional.empty();
     return ProposedDay.of(when, when.map(this::notes).orElse(List.of()));
@@ -152,7 +152,7 @@ record AgendaForm(
     return FieldError.of(reason, when ? "meeting" : "");
   }
 
-  /** Whether a new meeting is to be called for it. */
+  /** Whether a new meeting is to be scheduled. */
   boolean called() {
     return meetings.isEmpty() || said.is("meeting", NEW);
   }

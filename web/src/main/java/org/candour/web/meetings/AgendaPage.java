@@ -6,11 +6,11 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.TermsFields;
 
 /**
- * The form that sets the meeting for a decision.
+ * View model of the form that sets the meeting for a decision.
  *
- * @param settles whether the body settles a disagreement of those who decide
- * @param challenges what a scrutineer challenges in the case and nobody has answered
- * @param limits by when it is to be decided, and how that was counted
+ * @param settles whether the body settles a disagreement between the decision makers
+ * @param challenges the scrutineer's unanswered challenges in the case
+ * @param limits the deadlines for the decision and how they were calculated
  */
 public record AgendaPage(
     String reference,
@@ -32,9 +32,9 @@ public record AgendaPage(
     TermsFields manner,
     ErrorSummary wrong) {
   /**
-   * A meeting that is set already.
+   * A meeting that is already scheduled.
    *
-   * @param notes what is to be said of its day for this decision
+   * @param notes warnings about its date for this decision
    */
   public record Meeting(String value, String label, boolean picked, List<String> notes) {}
 }

@@ -27,7 +27,7 @@ import org.candour.web.shared.Done;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Taking back an arrival that was recorded by mistake, after a look at what rests on it. */
+/** Withdraws an arrival recorded by mistake, after showing the decisions that depend on it. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")
 @Controller
 @RequestScoped

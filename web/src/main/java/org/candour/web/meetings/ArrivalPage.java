@@ -4,9 +4,9 @@ import java.util.List;
 import org.candour.web.form.ErrorSummary;
 
 /**
- * Withdrawing an arrival, to check.
+ * View model of the confirmation for withdrawing an arrival.
  *
- * @param decided the cases with a decision that rests on the attendance
+ * @param decided the cases with a decision that depends on the attendance
  */
 public record ArrivalPage(
     String meeting,

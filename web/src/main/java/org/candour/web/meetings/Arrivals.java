@@ -11,10 +11,9 @@ import org.candour.journal.Happening.Arrived;
 import org.candour.journal.Happening.Corrected;
 import org.candour.web.shared.Addresses;
 
-/** The arrivals recorded at a meeting that have not been withdrawn. */
+/** The arrivals recorded at a meeting, excluding withdrawn ones. */
 record Arrivals(MeetingView view, String address) {
 
-  /** One arrival. */
   public record Row(long place, String name, String says, String href) {}
 
   List<Row> list() {
@@ -46,7 +45,7 @@ record Arrivals(MeetingView view, String address) {
         address + Addresses.of("arrivals", Long.toString(entry.place()), "withdraw"));
   }
 
-  /** The cases with a decision that rests on the attendance. */
+  /** Returns the cases with a decision that depends on the attendance. */
   List<String> decided() {
     return view.standing().items().stream()
         .filter(i -> i.concluded().isPresent())

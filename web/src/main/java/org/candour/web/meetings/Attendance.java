@@ -16,14 +16,17 @@ import org.candour.tenancy.PersonId;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
-/** The attendance as a form says it, against the attendance as it is: what has to be written. */
+/**
+ * The submitted attendance of a meeting. It is compared with the recorded attendance to derive the
+ * commands to execute.
+ */
 record Attendance(MeetingView view, Submitted said) {
   static final String WHERE = "where-";
   static final String AS = "as-";
   static final String AWAY = "away";
   private static final Set<String> PLACES = Set.of("room", "online", AWAY);
 
-  /** Somebody came or went, and the field that says so. */
+  /** An attendance command and the field that it came from. */
   record Change(Command.OnMeeting command, String control) {}
 
   List<Change> changes() {
@@ -46,7 +49,7 @@ record Attendance(MeetingView view, Submitted said) {
         new Change(here.isPresent() ? new Command.AttendOtherwise(arrival) : arrival, control));
   }
 
-  /** What is no answer to where somebody is, or to what they are there as. */
+  /** Validates each person's location and attendance class. */
   List<FieldError> wrong() {
     return view.maySit().stream().flatMap(this::wrong).toList();
   }
@@ -93,7 +96,10 @@ record Attendance(MeetingView view, Submitted said) {
         .orElse(usually(candidate));
   }
 
-  /** Members where they hold a seat, deputies where they stand in for one, else in attendance. */
+  /**
+   * Returns the default class: member for a seat holder, deputy for a stand-in, and otherwise in
+   * attendance.
+   */
   static AttendanceClass usually(Candidate candidate) {
     if (candidate.seats().isEmpty()) {
       return AttendanceClass.IN_ATTENDANCE;
@@ -107,7 +113,10 @@ record Attendance(MeetingView view, Submitted said) {
     return view.standing().present().stream().filter(a -> a.person().equals(person)).findFirst();
   }
 
-  /** As it happens, or typed up afterwards: then everybody came when the meeting began. */
+  /**
+   * Returns the command options. Attendance entered afterwards is reported as of the start of the
+   * meeting.
+   */
   Terms terms() {
     return said.is("basis", "report")
         ? new Terms(

@@ -22,7 +22,7 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 
-/** The form for a new meeting of a body. */
+/** The form that schedules a meeting of a body. */
 record CallForm(Submitted said, Caller caller) {
   private static final String STARTS = "starts";
 
@@ -32,7 +32,7 @@ record CallForm(Submitted said, Caller caller) {
     return new Submitted(form);
   }
 
-  /** What is said of its day before it is set. */
+  /** Returns the warnings about the meeting's date. */
   ProposedDay proposed(Casework casework) {
     Optional<When> when = Dated.read(STARTS, said).when();
     return ProposedDay.of(
@@ -69,12 +69,12 @@ record CallForm(Submitted said, Caller caller) {
     return wrong;
   }
 
-  /** Where people join it online; empty for nowhere yet. */
+  /** Returns the URL for joining online; empty if there is none yet. */
   String link() {
     return said.text(ComingPanel.LINK);
   }
 
-  /** What is no time at which a meeting could start. */
+  /** Validates the start time. */
   static List<FieldError> wrongWithStart(Submitted said) {
     Dated starts = Dated.read(STARTS, said);
     return starts
@@ -87,7 +87,7 @@ record CallForm(Submitted said, Caller caller) {
                     : List.of());
   }
 
-  /** What is no way to meet. */
+  /** Validates the meeting mode. */
   static List<FieldError> wrongWithMode(Submitted said) {
     return Set.of("", "room", "remote").contains(said.text("mode"))
         ? List.of()

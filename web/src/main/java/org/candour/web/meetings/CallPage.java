@@ -5,7 +5,7 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 
-/** The form for a new meeting. */
+/** View model of the form that schedules a meeting. */
 public record CallPage(
     List<Pick> bodies,
     String bodyError,

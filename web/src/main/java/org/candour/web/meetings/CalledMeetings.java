@@ -8,11 +8,14 @@ import org.candour.casework.request.Caller;
 import org.candour.casework.request.Lists;
 import org.candour.web.shared.Link;
 
-/** Meetings that somebody should think of before they change what these rest on. */
+/**
+ * Finds the scheduled meetings that a change would affect, so that the user can consider them
+ * first.
+ */
 public final class CalledMeetings {
   private CalledMeetings() {}
 
-  /** Those to come of which this holds: whose meeting it is, and on which day. */
+  /** Returns links to the future meetings whose body and date match the predicate. */
   public static List<Link> links(
       Caller caller,
       List<Lists.MeetingRow> meetings,

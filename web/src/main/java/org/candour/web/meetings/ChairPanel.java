@@ -10,16 +10,16 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
 /**
- * Who is in the chair of a meeting and who may take it.
+ * Shows who chairs a meeting and who may take the chair.
  *
- * @param now the name of the person in the chair, empty when nobody is
- * @param says what the framework says of it, item by item where it differs
+ * @param now the name of the current chair; empty if there is none
+ * @param says the framework's rule on chairing, for each item where it differs
  */
 public record ChairPanel(String now, List<String> says, List<Choice> people, String error) {
-  /** The field that says who takes the chair. */
+  /** The field that selects the chair. */
   static final String FIELD = "chair";
 
-  /** Somebody who is there, and what they may chair. */
+  /** An attendee and the items that they may chair. */
   public record Choice(String id, String name, String may, boolean picked) {}
 
   static ChairPanel of(MeetingView view, Submitted said, List<FieldError> wrong) {

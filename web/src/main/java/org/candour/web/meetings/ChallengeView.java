@@ -9,21 +9,23 @@ import org.candour.time.Civil;
 import org.candour.web.cases.CaseHead;
 
 /**
- * A scrutineer's challenge that nobody has answered, as it is shown to those who decide.
+ * A scrutineer's unanswered challenge, as shown to the decision makers.
  *
- * @param href where it is answered
- * @param answers whether whoever looks may answer it there
+ * @param href the URL for answering it
+ * @param answers whether the user may answer it
  */
 public record ChallengeView(String since, String text, String href, boolean answers) {
 
-  /** The business unit answers a challenge, and whoever has something to decide. */
+  /**
+   * Whether the user may answer a challenge: the business unit, or a user with a decision to take.
+   */
   public static boolean mayAnswer(CaseView view) {
     return view.caller().runs()
         || view.theirs().stream()
             .anyMatch(it -> it.act() == Act.DECIDE || it.act() == Act.SETTLE_DISAGREEMENT);
   }
 
-  /** Those of a case. */
+  /** Maps the challenges of a case. */
   public static List<ChallengeView> of(
       List<Challenge> all, Caller caller, String reference, boolean answers) {
     return all.stream()

@@ -16,12 +16,12 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
-/** The form that moves a meeting or calls it off. */
+/** The form that reschedules or cancels a meeting. */
 record ChangeForm(Kind kind, MeetingView view, Submitted said) {
   private static final String STARTS = "starts";
   private static final String REASON = "reason";
 
-  /** What becomes of the meeting. */
+  /** The kind of change. */
   enum Kind {
     MOVE("move", "Move the meeting"),
     CALL_OFF("call-off", "Call the meeting off");
@@ -42,7 +42,7 @@ record ChangeForm(Kind kind, MeetingView view, Submitted said) {
       return title;
     }
 
-    /** A reason from the engine at the field it speaks of. */
+    /** Maps a refusal reason from the engine to the field it concerns. */
     FieldError wrong(Reason reason) {
       boolean own = reason.field().filter(this::has).isPresent();
       return FieldError.of(reason, own ? this == MOVE ? STARTS : REASON : "");
@@ -94,7 +94,7 @@ record ChangeForm(Kind kind, MeetingView view, Submitted said) {
         .orElse(List.of());
   }
 
-  /** Whether something is to be said of the day that has not been said yet. */
+  /** Whether the new date has warnings that the user has not yet seen. */
   boolean asksFirst(Casework casework) {
     return ProposedDay.of(day(), notes(casework)).asks(said);
   }

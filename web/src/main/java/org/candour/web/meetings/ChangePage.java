@@ -6,10 +6,10 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.TermsFields;
 
 /**
- * The page on which a meeting is moved or called off.
+ * View model of the page that reschedules or cancels a meeting.
  *
- * @param moves whether it is moved
- * @param items what the meeting was still to decide, which goes along with it
+ * @param moves whether it is being rescheduled
+ * @param items the undecided agenda items, which the change also affects
  */
 public record ChangePage(
     boolean moves,

@@ -16,15 +16,15 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 
 /**
- * Who comes to a meeting, and how people join it online.
+ * Shows the replies to a meeting's invitations and the link for joining online.
  *
- * @param link where they do; empty for nowhere
- * @param keeps whether whoever looks may say where
- * @param rows who is expected, for those who keep the meetings of the body
- * @param silent who has not answered, in a sentence; empty where everybody has
- * @param people for whom whoever looks may answer; none: the meeting is over, or they are not
+ * @param link the joining URL; empty if there is none
+ * @param keeps whether the user may set the link
+ * @param rows the expected attendees, shown to those who manage the body's meetings
+ * @param silent the names of those who have not replied; empty if all have
+ * @param people those for whom the user may reply; empty if the meeting is over or the user is not
  *     expected
- * @param deputies who may come in somebody's place
+ * @param deputies those who may attend as a deputy
  */
 public record ComingPanel(
     String link,
@@ -41,7 +41,7 @@ public record ComingPanel(
   private static final String PERSON = "expected";
   private static final String DEPUTY = "deputy";
 
-  /** Somebody who is expected, and what they said. */
+  /** An expected attendee and their reply. */
   public record Row(String name, String seats, String says, String colour) {}
 
   static ComingPanel of(MeetingView view, Submitted said, List<FieldError> wrong, Instant now) {
@@ -101,7 +101,7 @@ public record ComingPanel(
     return view.names().getOrDefault(person.value(), person.value());
   }
 
-  /** What is no answer to an invitation. */
+  /** Validates a reply to an invitation. */
   static List<FieldError> wrong(Submitted said) {
     return Stream.of(
             said.person(PERSON).isPresent()
@@ -114,7 +114,7 @@ public record ComingPanel(
         .toList();
   }
 
-  /** What was said; a deputy is sent by whoever does not come. */
+  /** Builds the reply command. A deputy counts only if the invitee is not coming. */
   static Command.OnMeeting answer(Submitted said) {
     boolean comes = said.is(COMES, "yes");
     return new Command.AnswerInvitation(

@@ -20,17 +20,17 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
 /**
- * One item of an agenda with its quorum in words and as a picture of seats.
+ * One agenda item, with its quorum as text and as a seat diagram.
  *
- * @param look of the quorum: met, short or silent
- * @param underChair what stands against deciding under the person in the chair, if anything does
- * @param concluded what it came to, empty while it is open
- * @param unsure why that is not to be taken as decided
- * @param rule the rule of the quorum, empty when the framework sets none
- * @param whole whether the case itself opens for whoever looks, and not this item alone
- * @param invited who is invited to this item
- * @param mayBeInvited who may be
- * @param challenges what a scrutineer challenges in the case and nobody has answered
+ * @param look the quorum style: met, short or silent
+ * @param underChair any objections to deciding under the current chair
+ * @param concluded the outcome; empty while the item is open
+ * @param unsure the reasons why the outcome cannot be treated as final
+ * @param rule the quorum rule; empty if the framework sets none
+ * @param whole whether the user has access to the whole case and not only this item
+ * @param invited the people invited to this item
+ * @param mayBeInvited the people who can be invited
+ * @param challenges the scrutineer's unanswered challenges in the case
  */
 public record ItemPanel(
     String id,
@@ -123,7 +123,7 @@ public record ItemPanel(
     return view.names().getOrDefault(id, it.attendee().shownAs()) + " " + it.why() + ".";
   }
 
-  /** What it came to in words, never a code of the framework. */
+  /** Returns the outcome as display text, never as a framework id. */
   private static String outcome(String option, Optional<MeetingView.CaseLabel> label) {
     if (option.equals(MeetingStanding.NOT_SHOWN)) {
       return option;

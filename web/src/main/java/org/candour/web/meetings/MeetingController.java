@@ -36,7 +36,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** A meeting of a body: who is there, and whether each item can be decided. */
+/** The page of a meeting: who is present, and whether each item can be decided. */
 @Path("p/{partnership}/meetings/{body}/{meeting}")
 @Controller
 @RequestScoped
@@ -67,8 +67,8 @@ public class MeetingController {
   }
 
   /**
-   * The forms of a meeting stand on its page; their own addresses lead there, if it is there for
-   * whoever asks.
+   * Redirects a GET of a form's action URL to the meeting page, which holds the forms, if the
+   * caller has access to it.
    */
   @GET
   @Path("{form: attendance|chair|interest|invite|end-invitation|coming|link}")
@@ -82,8 +82,8 @@ public class MeetingController {
   }
 
   /**
-   * Each coming, going and change is an act of its own: those that are refused leave the others as
-   * they are.
+   * Records attendance. Each arrival, departure and change is a separate command, so a refusal does
+   * not affect the others.
    */
   @POST
   @Path("attendance")
@@ -108,7 +108,7 @@ public class MeetingController {
         : again(422, security, said, wrong);
   }
 
-  /** Somebody who is there takes the chair. */
+  /** Records that an attendee takes the chair. */
   @POST
   @Path("chair")
   public Response chair(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -141,7 +141,7 @@ public class MeetingController {
     return record(security, said, command, Terms.now(), Done.INTEREST, control);
   }
 
-  /** Somebody who is expected says whether they come. */
+  /** Records an expected attendee's reply to the invitation. */
   @POST
   @Path("coming")
   public Response coming(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -158,7 +158,7 @@ public class MeetingController {
         : again(422, security, said, wrong);
   }
 
-  /** How people join it online. */
+  /** Sets the link for joining online. */
   @POST
   @Path("link")
   public Response link(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -167,7 +167,7 @@ public class MeetingController {
     return record(security, said, command, Terms.now(), Done.LINKED, ComingPanel.LINK);
   }
 
-  /** Somebody is invited to one item. */
+  /** Invites a person to one item. */
   @POST
   @Path("invite")
   public Response invite(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -175,7 +175,7 @@ public class MeetingController {
     return guest(said, security, person -> new Command.Invite(said.text("item"), person));
   }
 
-  /** Somebody is no longer invited to it. */
+  /** Ends a person's invitation to an item. */
   @POST
   @Path("end-invitation")
   public Response endInvitation(
@@ -195,7 +195,7 @@ public class MeetingController {
     return record(security, said, command.apply(person.get()), Terms.now(), Done.INVITED, control);
   }
 
-  /** Records it; what stands against it is said at this control. */
+  /** Executes the command, showing any refusal at the given control. */
   private Response record(
       SecurityContext security,
       Submitted said,
@@ -216,14 +216,14 @@ public class MeetingController {
                 reasons.stream().map(r -> FieldError.of(r, control)).toList()));
   }
 
-  /** The meeting is to be at another time, or is not held. */
+  /** Shows the form that reschedules or cancels the meeting. */
   @GET
   @Path("{change: move|call-off}")
   public Response changing(@PathParam("change") String change, @Context SecurityContext security) {
     return changing(200, ChangeForm.Kind.of(change), security, Submitted.nothing(), List.of());
   }
 
-  /** What is to be said of the new day is said before it is set. */
+  /** Reschedules or cancels the meeting. Warnings about a new date are shown first. */
   @POST
   @Path("{change: move|call-off}")
   @AtMost(SentForm.NARRATIVES)

@@ -30,7 +30,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The meetings of a partnership's bodies, and calling one. */
+/** Lists the meetings of a partnership's bodies, and schedules new ones. */
 @Path("p/{partnership}/meetings")
 @Controller
 @RequestScoped

@@ -10,14 +10,13 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 
 /**
- * The list of meetings as its page shows it.
+ * View model of the meeting list.
  *
- * @param bodies each body, with where its programme and its duties stand
- * @param duties where the duties outside any one review stand
+ * @param bodies a link to each body's programme and duties
+ * @param duties the URL of the duties that belong to no review
  */
 public record MeetingListPage(
     String call, List<Row> ahead, List<Row> past, List<Link> bodies, String duties) {
-  /** One meeting. */
   public record Row(String body, String when, String href, String items) {}
 
   static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now) {
@@ -38,7 +37,7 @@ public record MeetingListPage(
         Addresses.of("p", caller.who().partnership().value(), "duties"));
   }
 
-  /** A meeting is ahead until its day is over. */
+  /** Whether the meeting's day is over. */
   private static boolean past(MeetingRow meeting, Instant now) {
     return !now.isBefore(org.candour.time.Civil.endOf(meeting.startsAt().day()));
   }

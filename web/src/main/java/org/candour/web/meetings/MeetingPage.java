@@ -12,22 +12,22 @@ import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 
 /**
- * A meeting as its page shows it.
+ * View model of a meeting.
  *
- * @param closed why nobody works on its day; empty where it is a working day
- * @param calledOff why it is not held; empty where it is
- * @param mayChange whether whoever looks may move it or call it off
- * @param agenda what the framework puts on its agenda, beside the cases
- * @param bodyAddress the page of its body
- * @param arrivals what may be taken back if it was recorded by mistake
- * @param chair who is in the chair and who may take it
- * @param begun whether it has begun, so that something can be decided
- * @param today whether its day has come, so that people can have come
- * @param held whether its day has come to an end, so that attendance is typed up afterwards
- * @param hasFiles whether its files are for whoever looks
- * @param hasMinutes whether its minutes are
- * @param runs whether they are of the business unit
- * @param coming who comes to it, and how people join it
+ * @param closed why its date is not a working day; empty if it is one
+ * @param calledOff why it was cancelled; empty if it was not
+ * @param mayChange whether the user may reschedule or cancel it
+ * @param agenda the standing agenda items that the framework adds to the cases
+ * @param bodyAddress the URL of its body's page
+ * @param arrivals the arrivals that can be withdrawn if recorded by mistake
+ * @param chair the current chair and who may take the chair
+ * @param begun whether it has started, so that decisions can be recorded
+ * @param today whether its day has begun, so that arrivals can be recorded
+ * @param held whether its day is over, so that attendance is reported afterwards
+ * @param hasFiles whether the user may see its files
+ * @param hasMinutes whether the user may see its minutes
+ * @param runs whether the user is in the business unit
+ * @param coming the replies to invitations and the joining link
  */
 public record MeetingPage(
     String body,
@@ -55,15 +55,15 @@ public record MeetingPage(
     ChairPanel chair,
     ErrorSummary wrong) {
   /**
-   * Somebody who may attend.
+   * A person who may attend.
    *
    * @param where room, online or away
-   * @param classes in what class they may be recorded
+   * @param classes the attendance classes available to them
    */
   public record Person(
       String id, String name, String capacity, String seats, String where, List<Pick> classes) {}
 
-  /** The address of a meeting. */
+  /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {
     return Addresses.of("p", caller.who().partnership().value(), "meetings", body, meeting);
   }
@@ -76,13 +76,13 @@ public record MeetingPage(
         .under(list(caller));
   }
 
-  /** The frame of a page below the page of a meeting. */
+  /** Returns the layout of a subpage of a meeting. */
   public static Page below(Caller caller, MeetingView view, String title) {
     String own = address(caller, view.standing().body(), view.standing().meeting());
     return below(caller, Link.to(view.standing().bodyName(), own), title);
   }
 
-  /** The same below a meeting that this leads to. */
+  /** Returns the layout of a subpage of the linked meeting. */
   public static Page below(Caller caller, Link meeting, String title) {
     return Page.of(caller, MenuSection.MEETINGS, title).under(list(caller), meeting);
   }

@@ -23,7 +23,7 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 import org.candour.web.meetings.bodies.BodyPage;
 
-/** Makes the page of a meeting. */
+/** Builds the view model of a meeting. */
 record MeetingPages(MeetingView view, Caller caller, Submitted said) {
 
   MeetingPage page(List<FieldError> wrong, Instant now) {
@@ -59,7 +59,7 @@ record MeetingPages(MeetingView view, Caller caller, Submitted said) {
         ErrorSummary.of(wrong));
   }
 
-  /** Why the meeting is not held; empty where it is. */
+  /** Returns the reason why the meeting was cancelled, or empty if it was not. */
   private String calledOff() {
     return view.history().stream()
         .map(Entry::what)

@@ -6,20 +6,19 @@ import org.candour.time.When;
 import org.candour.web.form.Submitted;
 
 /**
- * What is said of a day before a meeting is set for it. Whoever sends the form again with the same
- * day means it.
+ * The warnings about a proposed meeting date. Submitting the same date again confirms it.
  *
- * @param day the day of which it was said
+ * @param day the date that the warnings concern
  */
 public record ProposedDay(String day, List<String> notes) {
-  /** The field that says of which day it was said. */
+  /** The hidden field that holds the date about which the user was already warned. */
   private static final String MEANT = "meant";
 
   static ProposedDay of(Optional<When> when, List<String> notes) {
     return new ProposedDay(when.map(w -> w.day().toString()).orElse(""), notes);
   }
 
-  /** Whether it has still to be said. */
+  /** Whether there are warnings that the user has not yet seen. */
   boolean asks(Submitted said) {
     return !notes.isEmpty() && !said.is(MEANT, day);
   }

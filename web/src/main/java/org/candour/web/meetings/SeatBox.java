@@ -10,9 +10,9 @@ import org.candour.quorum.Need;
 import org.candour.quorum.QuorumVerdict;
 
 /**
- * One box of the picture of seats: what the quorum asks for, or a seat of the body.
+ * One box of the seat diagram: a quorum requirement or a seat of the body.
  *
- * @param look here, gone or free
+ * @param look the style: here or gone for a requirement, taken or free for a seat
  */
 public record SeatBox(String name, String look, String words) {
 
@@ -20,7 +20,7 @@ public record SeatBox(String name, String look, String words) {
     return view.seats().stream().map(s -> seat(s, item)).toList();
   }
 
-  /** What the quorum asks for; nothing where the framework sets none. */
+  /** Returns the quorum requirements; none if the framework sets no quorum. */
   static List<SeatBox> needs(ItemStanding item) {
     return item.quorum().state() == QuorumVerdict.State.NOT_SET
         ? List.of()

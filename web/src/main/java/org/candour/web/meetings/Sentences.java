@@ -3,7 +3,7 @@ package org.candour.web.meetings;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Takes the first sentence of a verdict for a heading. */
+/** Splits a verdict into its first sentence, used as a heading, and the rest. */
 final class Sentences {
   private static final Pattern END = Pattern.compile("(?<=\\.)\\s+");
 

@@ -1,6 +1,6 @@
 /**
- * Meetings of a body: who is there, quorum, agenda. Imports shared, form, cases, bodies and
- * casework.
+ * Pages for a body's meetings: attendance, quorum and agenda. Depends on the shared web and form
+ * helpers, the case and body pages, and the application layer.
  */
 @NullMarked
 package org.candour.web.meetings;

@@ -34,7 +34,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** The minutes of a meeting. */
+/** Shows, edits, sends and confirms the minutes of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes")
 @Controller
 @RequestScoped
@@ -82,7 +82,7 @@ public class MinutesController {
         MinutesPage.of(view, said, wrong));
   }
 
-  /** {@code do} says what: they are sent, confirmed, or sent back. */
+  /** Sends, confirms or returns the minutes, according to the {@code do} field. */
   @POST
   @AtMost(SentForm.NARRATIVES)
   public Response act(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -122,7 +122,9 @@ public class MinutesController {
     return place.matches("[0-9]{1,18}") ? Long.parseLong(place) : 0;
   }
 
-  /** Something is written in a part, beside what the record says of it. */
+  /**
+   * Shows the form for adding notes to a section, alongside the text generated from the journal.
+   */
   @GET
   @Path("parts/{part}")
   public Response part(@PathParam("part") String part, @Context SecurityContext security) {
@@ -186,7 +188,7 @@ public class MinutesController {
     return view.part(id).orElseThrow(NotFoundException::new);
   }
 
-  /** The version that is being written. */
+  /** Loads the draft version, responding with 404 if the user may not edit it. */
   private MinutesView draft(SecurityContext security) {
     MinutesView newest = open(Optional.empty(), security);
     MinutesView view =

@@ -34,7 +34,10 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Erasing notes of minutes that were sent. What the record says in them is erased there. */
+/**
+ * Erases notes from minutes that have been sent. Text generated from the journal is erased at its
+ * source.
+ */
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/erase")
 @Controller
 @RequestScoped

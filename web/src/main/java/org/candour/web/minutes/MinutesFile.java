@@ -17,7 +17,7 @@ import org.candour.edge.PaperAnswer;
 import org.candour.printing.WrittenPaper;
 import org.candour.web.shared.PageCallers;
 
-/** Minutes as a file. No page, so no controller. */
+/** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
 @Path(
     "p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/{form:"
         + " pdf|word}")
@@ -38,7 +38,7 @@ public class MinutesFile {
   @PathParam("version")
   int version;
 
-  /** What whoever asks may read of them. */
+  /** Returns the parts of the minutes that the caller may read. */
   @GET
   @Heavy
   public Response file(@PathParam("form") String form, @Context SecurityContext security) {

@@ -60,10 +60,10 @@ public record MinutesPage(
     String reasonError,
     ErrorSummary wrong) {
   /**
-   * One part.
+   * One section.
    *
-   * @param now what the record says today, where that is something else
-   * @param edit where something is written in it; empty where whoever looks may not
+   * @param now the text generated from the current journal, if it differs
+   * @param edit the URL for editing it; empty if the user may not
    */
   public record Part(
       String id,
@@ -130,14 +130,14 @@ public record MinutesPage(
         view.writes() ? address + Addresses.of("parts", part.id()) : "");
   }
 
-  /** Two tables of one page are not called the same. */
+  /** Renames a table of current values, so that no two tables on the page share a name. */
   private static Passage today(Passage passage) {
     return passage instanceof Passage.Table its
         ? new Passage.Table(its.name() + ", as it is now", its.heads(), its.rows())
         : passage;
   }
 
-  /** The frame of a page about the minutes of a meeting. */
+  /** Returns the layout of a minutes page. */
   static Page frame(MinutesView view, String title) {
     Caller caller = view.caller();
     return MeetingPage.below(

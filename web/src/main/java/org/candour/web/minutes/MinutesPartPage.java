@@ -3,13 +3,13 @@ package org.candour.web.minutes;
 import org.candour.web.form.ErrorSummary;
 
 /**
- * The page on which something is written in a part of minutes.
+ * View model of the form that edits one section of the minutes.
  *
- * @param action where it is sent
- * @param back the page of the minutes
- * @param text what is to stand there
- * @param seen the mark of what stood there when the page was made
- * @param meanwhile what a colleague wrote since the page was opened; empty for nothing
+ * @param action the form's target URL
+ * @param back the URL of the minutes
+ * @param text the section's notes
+ * @param seen a fingerprint of the text when the page was rendered, for optimistic locking
+ * @param meanwhile what a colleague has written since then; empty if nothing
  */
 public record MinutesPartPage(
     String minutes,

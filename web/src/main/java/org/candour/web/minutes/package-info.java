@@ -1,6 +1,6 @@
 /**
- * Minutes of a meeting: reading them, writing in them part by part, sending and confirming them,
- * and having them as a file.
+ * Pages for a meeting's minutes: reading, writing each section, sending, confirming and downloading
+ * them.
  */
 @NullMarked
 package org.candour.web.minutes;

@@ -8,11 +8,11 @@ import org.candour.casework.moves.TrialView;
 import org.candour.time.Civil;
 
 /**
- * One difference in words, with its cases.
+ * One change found by a dry run, with the cases affected.
  *
- * @param count how many cases, in words
- * @param review the type of review; empty for the case itself
- * @param more how many cases are not named here, in words; empty where all are
+ * @param count the number of cases, as text
+ * @param review the review type; empty for the case itself
+ * @param more text giving the number of cases not listed; empty if all are
  */
 public record ChangeLine(
     String says,
@@ -24,7 +24,7 @@ public record ChangeLine(
     String more) {
   private static final int NAMED = 20;
 
-  /** A case with its last day then and since. Of one that cannot be opened there is no address. */
+  /** A case with its old and new deadlines. The URL is empty if the user has no access to it. */
   public record CaseLine(String reference, String href, String days) {}
 
   static ChangeLine of(TrialView.ChangeView its, String base) {
@@ -42,7 +42,7 @@ public record ChangeLine(
         more > 0 ? "And " + more + " more. All are in the list below." : "");
   }
 
-  /** So many cases in words. */
+  /** Formats a number of cases. */
   static String cases(long count) {
     return count == 1 ? "1 case" : count + " cases";
   }

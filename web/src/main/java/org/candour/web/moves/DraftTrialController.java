@@ -30,7 +30,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** What the draft of a policy would change for the running cases, before it counts. */
+/** Dry-runs a draft policy against the open cases before it takes effect. */
 @Path("p/{partnership}/policy/draft/trial")
 @Controller
 @RequestScoped
@@ -43,11 +43,11 @@ public class DraftTrialController {
   String partnership = "";
 
   /**
-   * The draft as it is tried.
+   * View model of a draft's dry run.
    *
-   * @param draft the address of the draft
-   * @param changed whether the draft was changed since it was tried
-   * @param sound whether it can be tried: it has no defect
+   * @param draft the URL of the draft
+   * @param changed whether the draft has changed since the dry run
+   * @param sound whether it has no validation errors, so that it can be run
    */
   public record DraftTrialPage(
       String title, String draft, boolean runs, boolean changed, boolean sound, TrialPage trial) {}
@@ -87,7 +87,10 @@ public class DraftTrialController {
     return Addresses.of("p", partnership, "policy", "draft");
   }
 
-  /** Where none is being written, the draft's own page says how to begin one. */
+  /**
+   * Loads the draft. If there is none, redirects to the draft page, which explains how to start
+   * one.
+   */
   private DraftView draft(Caller caller) {
     if (!caller.runs() && !caller.scrutinises()) {
       throw new NotFoundException();

@@ -38,14 +38,15 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
 /**
- * What a published version would change for the running cases, and which of them go by it. For the
- * business unit; the scrutineer reads it, and for everybody else it is not there.
+ * Dry-runs a published version against the open cases and migrates cases to it. The business unit
+ * can do both, the version's approver can only dry-run and the scrutineer can only read. Other
+ * users get 404.
  */
 @Path("p/{partnership}/policy/versions/{version: [1-9]\\d{0,8}}/cases")
 @Controller
 @RequestScoped
 public class MovesController {
-  /** What whoever is asked to approve it may do here too. */
+  /** The actions that the version's approver may also take. */
   private static final Set<String> TRYING = Set.of("try", "stop-trying");
 
   @Inject Casework casework;
@@ -125,7 +126,7 @@ public class MovesController {
     return Addresses.of("p", caller.who().partnership().value());
   }
 
-  /** One that has a text, published or sent for approval. */
+  /** Loads a version that has a text, either published or sent for approval. */
   private VersionView version(Caller caller) {
     return casework
         .versions()
@@ -170,7 +171,7 @@ public class MovesController {
             casework.moves().view(caller.who(), version)));
   }
 
-  /** Why no case can go by it today; empty where cases can. */
+  /** Explains why no case can be migrated to the version today; empty if cases can be. */
   private static String notYet(VersionView view, Caller caller) {
     String version = "Version " + view.version();
     return switch (view.stands()) {

@@ -12,14 +12,14 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.shared.Pager;
 
 /**
- * A published version and the running cases.
+ * View model of the dry run and case migration for a published version.
  *
- * @param tries whether whoever looks may try it on the running cases
- * @param moves whether whoever looks may let cases go by it now
- * @param notYet why nobody can, in words; empty where they can
- * @param all how many cases can, in words
- * @param rows the cases that change, to be ticked
- * @param moving how cases come to go by it; empty where nobody has begun that
+ * @param tries whether the user may start a dry run
+ * @param moves whether the user may migrate cases now
+ * @param notYet why migration is unavailable; empty if it is available
+ * @param all the number of eligible cases, as text
+ * @param rows the cases that would change, for selection
+ * @param moving the migration's progress; empty if none has been started
  */
 public record MovesPage(
     int version,
@@ -37,13 +37,13 @@ public record MovesPage(
     ErrorSummary wrong) {
   private static final int SIZE = 50;
 
-  /** A case with all that changes in it. */
+  /** A case and all the changes to it. */
   public record Row(String reference, String href, List<String> changes, boolean ticked) {}
 
   /**
-   * How far cases have come to go by it.
+   * The progress of a migration.
    *
-   * @param staying those that stay on their version, with why
+   * @param staying the cases that stay on their version, with the reasons
    */
   public record Progress(
       boolean running, String says, int percent, List<Stays> staying, String others) {}
@@ -51,7 +51,7 @@ public record MovesPage(
   /** A case that stays on its version. */
   public record Stays(String reference, String href, String why) {}
 
-  /** What there is to say of a version, wherever it was published from. */
+  /** The request state and permissions from which the page is built. */
   record Asked(
       int version,
       String base,

@@ -7,13 +7,13 @@ import org.candour.casework.store.moves.Trials.TrialRow;
 import org.candour.time.At;
 
 /**
- * What a policy would change for the running cases, whichever text was tried.
+ * View model of a dry run of a draft or a version against the open cases.
  *
  * @param state {@code none}, {@code running}, {@code done} or {@code stopped}
- * @param says how far it has come, in words
- * @param percent how much of it is done
- * @param counts the cases for which nothing changes, a sentence each
- * @param staying why cases cannot go by it, with the first of them
+ * @param says the progress, as text
+ * @param percent the percentage completed
+ * @param counts summary sentences for the cases that are not listed, such as unchanged ones
+ * @param staying the reasons why cases cannot be migrated, each with its first few cases
  */
 public record TrialPage(
     String state,
@@ -24,7 +24,7 @@ public record TrialPage(
     List<StayLine> staying) {
   private static final int NAMED = 20;
 
-  /** Why cases stay on their version. */
+  /** A reason why cases stay on their version. */
   public record StayLine(
       String says, String remedy, String count, List<ChangeLine.CaseLine> cases, String more) {}
 

@@ -1,6 +1,6 @@
 /**
- * A policy and the cases that are running: what it would change for them, and which of them go by
- * it. Imports form, shared and casework.
+ * Pages for dry-running a policy against open cases and migrating cases to it. Depends on the
+ * shared web and form helpers and on the application layer.
  */
 @NullMarked
 package org.candour.web.moves;

@@ -12,7 +12,10 @@ import org.candour.web.form.Dated;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
-/** What is sent about one note: its text and day, or that it is done, or is to go. */
+/**
+ * The submitted form for one private note: it sets the text and due date, marks the note as done,
+ * or removes it.
+ */
 record OwnNoteForm(Submitted said, Optional<OwnNote> before) {
   static final String NOTE = "note";
   static final String TEXT = "text";
@@ -39,7 +42,7 @@ record OwnNoteForm(Submitted said, Optional<OwnNote> before) {
     return writes() ? Dated.read(BY, said).when().map(When::day) : before.flatMap(OwnNote::by);
   }
 
-  /** A task that is changed is to be done again. */
+  /** Whether the task is marked as done. Editing a task reopens it. */
   boolean done() {
     return said.is(DO, "done");
   }

@@ -29,7 +29,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** Notes and tasks of one's own on a case, which nobody else sees. */
+/** Manages a user's private notes and tasks on a case, which no other user can see. */
 @Path("p/{partnership}/cases/{reference}/notes")
 @Controller
 @RequestScoped
@@ -44,7 +44,7 @@ public class OwnNotesController {
   @PathParam("reference")
   String reference = "";
 
-  /** {@code note} is the one that is to be changed. */
+  /** Lists the notes. The {@code note} parameter selects one for editing. */
   @GET
   public Response notes(
       @QueryParam("note") @DefaultValue("") String note,
@@ -58,7 +58,7 @@ public class OwnNotesController {
         .orElseGet(() -> Pages.goTo(CaseHead.address(view.caller(), view.reference())));
   }
 
-  /** {@code do} says whether it is written, done or taken away. */
+  /** Saves, completes or removes a note, according to the {@code do} field. */
   @POST
   @AtMost(SentForm.NARRATIVES)
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {

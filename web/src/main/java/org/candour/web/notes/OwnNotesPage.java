@@ -17,11 +17,11 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Badge;
 
 /**
- * Somebody's own notes and tasks on a case, with room for another or to change one.
+ * View model of a user's private notes and tasks on a case, with a form to add or edit one.
  *
- * @param note the id under which the form keeps what is written: a second press is no second note
- * @param changes whether that is one of these
- * @param writes whether anything can be written here; nobody writes where a partnership is closed
+ * @param note the id under which the form saves, so that submitting twice creates only one note
+ * @param changes whether the form edits an existing note
+ * @param writes whether notes can be saved; false if the partnership is closed
  */
 public record OwnNotesPage(
     CaseHead head,
@@ -34,16 +34,16 @@ public record OwnNotesPage(
     Question.Parts by,
     ErrorSummary wrong) {
 
-  /** Tasks that are still to be done, or all other notes. */
+  /** Either the open tasks or all other notes. */
   public record Group(String heading, List<Line> lines) {}
 
   /**
    * One note.
    *
-   * @param name the beginning of its text
-   * @param badge how its day stands; without words where it is no task, or done
-   * @param day by which it is to be done; empty for none
-   * @param at when it was written, in words
+   * @param name the start of its text
+   * @param badge the status of its due date; it has no text for a plain note
+   * @param day the due date; empty if there is none
+   * @param at the date on which it was written, formatted
    */
   public record Line(
       String id,

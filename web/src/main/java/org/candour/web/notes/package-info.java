@@ -1,4 +1,4 @@
-/** Notes and tasks of one's own on a case. */
+/** Pages for a user's private notes and tasks on a case. */
 @NullMarked
 package org.candour.web.notes;
 

@@ -1,4 +1,4 @@
 package org.candour.web.operator;
 
-/** Before a partnership is closed, or opened again. */
+/** View model of the confirmation for closing or reopening a partnership. */
 public record ClosingPage(String id, String name, boolean closed) {}

@@ -31,8 +31,8 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.WithoutSignIn;
 
 /**
- * The link by which somebody comes into a partnership. Opening it changes nothing, since mail
- * programs open links too: it is used up by the button, once they have signed in.
+ * Handles an invitation link to a partnership. A GET changes nothing, because email clients also
+ * open links; the link is consumed by a POST after sign-in.
  */
 @Path("join/{opened}/{secret}")
 @Controller
@@ -95,7 +95,10 @@ public class JoinController {
         .orElse(AccountProfile.UNKNOWN);
   }
 
-  /** Whoever came in by it goes on to their work. */
+  /**
+   * Redirects a user who has already joined by this link to their work list, and otherwise shows
+   * the page.
+   */
   private Response answer(Invited invited, int otherwise) {
     return invited.standing() == Standing.IN
         ? Pages.goTo(Addresses.of("p", id, "work"))

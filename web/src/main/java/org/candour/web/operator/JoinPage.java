@@ -8,9 +8,9 @@ import org.candour.operating.Joining.Standing;
 import org.candour.rule.Reason;
 
 /**
- * What a link to come in by is for, or why it cannot be used and what to do.
+ * View model of an invitation link: what it is for, or why it cannot be used and what to do.
  *
- * @param here the link itself; empty where nothing more comes of it
+ * @param here the link's URL; empty if it is of no further use
  * @param open whether it can be used
  */
 public record JoinPage(
@@ -33,7 +33,8 @@ public record JoinPage(
 
   static JoinPage of(Invited invited, String here, boolean signedIn) {
     boolean open = invited.standing() == Standing.OPEN;
-    // who came in by a used one goes on from there, and anybody else is seen to have tried it
+    // Offer sign-in on a used link: its user continues from there, and anyone else's attempt is
+    // recorded.
     boolean signsIn = invited.standing() == Standing.USED && !signedIn;
     return new JoinPage(
         title(invited),

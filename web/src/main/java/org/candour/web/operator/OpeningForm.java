@@ -12,7 +12,7 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
-/** Opening a partnership. What there is one of is chosen already, or not asked. */
+/** The form that creates a partnership. A choice with a single option is selected automatically. */
 record OpeningForm(OperatorDesk desk, Submitted said) {
   private static final String NAME = "name";
   private static final String REGION = "region";
@@ -87,7 +87,7 @@ record OpeningForm(OperatorDesk desk, Submitted said) {
     return all;
   }
 
-  /** Those by which somebody runs a partnership. */
+  /** Returns the business unit posts, whose holders run a partnership. */
   private Map<String, String> posts() {
     Map<String, String> all = new LinkedHashMap<>();
     desk.templates().stream()

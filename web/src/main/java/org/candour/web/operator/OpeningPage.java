@@ -3,7 +3,7 @@ package org.candour.web.operator;
 import java.util.List;
 import org.candour.web.form.ErrorSummary;
 
-/** The form by which a partnership is opened. */
+/** View model of the form that creates a partnership. */
 public record OpeningPage(
     Text name,
     Text person,
@@ -13,21 +13,20 @@ public record OpeningPage(
     Choice post,
     ErrorSummary wrong) {
 
-  /** What somebody typed, and what is wrong with it. */
+  /** A text field's value and its error. */
   public record Text(String value, String error) {}
 
-  /** One to be chosen of these. */
+  /** A single-choice field. */
   public record Choice(String field, List<Option> options, String error) {
     public Choice {
       options = List.copyOf(options);
     }
 
-    /** Whether there is anything to choose. */
+    /** Whether there is more than one option. */
     public boolean asked() {
       return options.size() > 1;
     }
   }
 
-  /** Something that may be chosen. */
   public record Option(String value, String label, String hint, boolean chosen) {}
 }

@@ -33,12 +33,14 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The partnerships of this service, for whoever runs it. For everybody else it is not there. */
+/**
+ * Lets the operator manage the partnerships of this installation. Responds with 404 to other users.
+ */
 @Path("operator/partnerships")
 @Controller
 @RequestScoped
 public class OperatorController {
-  /** Where an operator begins. */
+  /** The operator's start URL. */
   public static final String ADDRESS = "/operator/partnerships";
 
   private static final String TITLE = "Partnerships on this service";
@@ -83,7 +85,7 @@ public class OperatorController {
         form.page(reasons));
   }
 
-  /** Another link, which ends the one before. */
+  /** Issues a new invitation link, which invalidates the previous one. */
   @POST
   @Path("{opened}/link")
   public Response anew(@PathParam("opened") String id, @Context HttpServletRequest request) {
@@ -92,7 +94,7 @@ public class OperatorController {
         made, link -> link(link, request), (status, reasons) -> Pages.goTo(ADDRESS));
   }
 
-  /** A link is shown once: whoever comes back to it finds the list. */
+  /** Redirects to the list, because a link is shown only once. */
   @GET
   @Path("{opened}/link")
   public Response shownOnce() {

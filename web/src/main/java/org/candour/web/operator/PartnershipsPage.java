@@ -5,13 +5,13 @@ import java.util.List;
 import org.candour.operating.OpenPartnership;
 import org.candour.time.Civil;
 
-/** The partnerships of the service by name, and nothing of what they do. */
+/** View model of the installation's partnerships. It shows none of their casework. */
 public record PartnershipsPage(List<Row> rows) {
   /**
-   * A partnership.
+   * One partnership.
    *
-   * @param administrator whether its first person has come in, in words
-   * @param anew whether its link can be made anew
+   * @param administrator text saying whether its first user has accepted the invitation
+   * @param anew whether its invitation link can be reissued
    */
   public record Row(
       String id, String name, String opened, String closed, String administrator, boolean anew) {}

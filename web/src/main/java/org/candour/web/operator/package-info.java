@@ -1,6 +1,6 @@
 /**
- * The pages of whoever runs the service, and the one by which the first person of a partnership
- * comes in. Imports shared, form and the operating of the service.
+ * The operator's pages, and the page on which an invited user joins a partnership. Depends on the
+ * shared web and form helpers and on the tenant administration services.
  */
 @NullMarked
 package org.candour.web.operator;

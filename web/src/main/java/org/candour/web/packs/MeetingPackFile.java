@@ -14,13 +14,13 @@ import org.candour.casework.packs.PackOf;
 import org.candour.edge.PackAnswer;
 import org.candour.web.shared.PageCallers;
 
-/** A pack of a meeting as a file. No page, so no controller. */
+/** Downloads a meeting's pack as a PDF. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs/{number: [0-9]{1,6}}/pdf")
 @RequestScoped
 public class MeetingPackFile {
   @Inject PackDesk desk;
 
-  /** What whoever asks may read of it. */
+  /** Returns the parts of the pack that the caller may read. */
   @GET
   public Response file(
       @PathParam("partnership") String partnership,

@@ -20,7 +20,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** The packs of a meeting. */
+/** Lists, creates and shows the packs of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs")
 @Controller
 @RequestScoped
@@ -63,7 +63,7 @@ public class MeetingPacksController {
     return packs.show(PageCallers.who(partnership, security), of(), number, done, progress);
   }
 
-  /** {@code do} says what: a note of one's own, or else the file. */
+  /** Saves a private note or requests the PDF, according to the {@code do} field. */
   @POST
   @Path("{number: [0-9]{1,6}}")
   @AtMost(SentForm.NARRATIVES)

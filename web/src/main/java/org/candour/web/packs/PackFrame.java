@@ -11,11 +11,11 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Page;
 
 /**
- * Where the packs of a meeting or a review stand: below its meeting, or below its case.
+ * The layout and URLs of the pack pages, below either a meeting or a case.
  *
- * @param address of the list of them
- * @param above what they belong to
- * @param declare where somebody has to declare something before anything is shown; empty: nothing
+ * @param address the URL of the pack list
+ * @param above the URL of the meeting or case
+ * @param declare the URL of the declarations that the user must make first; empty if there are none
  */
 record PackFrame(Page page, String address, String above, String declare) {
   static PackFrame of(

@@ -43,26 +43,25 @@ public record PackPage(
     List<Section> sections) {
 
   /**
-   * A piece of text, or rows in columns.
+   * A block of text or a table.
    *
-   * @param page the number of the page that begins with it; empty where none does
+   * @param page the number of the page that starts with it; empty if none does
    */
   public record Block(String page, String question, String text, List<Table> table) {}
 
-  /** Rows in columns. */
   public record Table(String name, List<String> heads, List<Row> rows) {}
 
-  /** A row, with the number of the page that begins with it; empty where none does. */
+  /** A table row, with the number of the page that starts with it, or empty if none does. */
   public record Row(String page, List<String> cells) {}
 
   /**
-   * One part.
+   * One section of the pack.
    *
-   * @param group what it stands under; empty where that is said before, or there is nothing
-   * @param pages on which pages it stands
-   * @param href where an attached file is had; empty where it is none
-   * @param unfit why an attached file is not in the pack; empty where it is
-   * @param notable whether a note of one's own can be kept on it
+   * @param group its group heading; empty if it has none or it was already shown
+   * @param pages its page range
+   * @param href the download URL if it is an attached file; otherwise empty
+   * @param unfit why an attached file is left out of the pack; empty if it is included
+   * @param notable whether the user can keep a private note on it
    */
   public record Section(
       int number,
@@ -134,7 +133,7 @@ public record PackPage(
         blocks(part.passages(), part.place().marks(), part.place().first(), number));
   }
 
-  /** The file itself, where it is had in its case or its meeting. */
+  /** Returns the download URL of the original file in its case or meeting. */
   private static String href(Part part, FileView file, PackFrame frame) {
     String base =
         part.caseReference().isEmpty()
@@ -153,7 +152,7 @@ public record PackPage(
             : number.replaceFirst("age$", "ages") + " " + place.first() + " to " + last;
   }
 
-  /** What a paper says that has no page numbers. */
+  /** Converts passages to blocks without page numbers. */
   public static List<Block> blocks(List<Passage> passages) {
     return blocks(passages, List.of(), 0, "");
   }
@@ -186,7 +185,10 @@ public record PackPage(
     return blocks;
   }
 
-  /** The number of the page where this is the first on it. Answers may have been erased since. */
+  /**
+   * Returns the page label if a new page starts at this position, and otherwise empty. Answers may
+   * have been erased since pagination.
+   */
   private static String turns(List<Integer> marks, int at, int first, String number) {
     Optional<Integer> page = at < marks.size() ? Optional.of(marks.get(at)) : Optional.empty();
     int before = at == 0 || marks.isEmpty() ? first : marks.get(Math.min(at, marks.size()) - 1);

@@ -19,7 +19,7 @@ import org.candour.web.shared.Done;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** What is the same for the packs of a meeting and of a review. */
+/** The request handling shared by meeting packs and review packs. */
 @RequestScoped
 public class PackPages {
   @Inject PackDesk desk;
@@ -37,7 +37,7 @@ public class PackPages {
         : Pages.goTo(frame.declare());
   }
 
-  /** Begins one, and leads to it. */
+  /** Starts building a pack and redirects to it. */
   Response make(Who who, PackOf of) {
     Outcome<PacksView> outcome = desk.make(who, of);
     return OutcomePage.of(
@@ -67,11 +67,11 @@ public class PackPages {
         view.caller(), view.of(), view.inCase(), view.atMeeting(), PacksPage.name(view.number()));
   }
 
-  /** Asks for the file, or keeps a note on one of the parts. */
+  /** Requests the PDF, or saves a private note on a section. */
   Response act(Who who, PackOf of, int number, Submitted said) {
     boolean note = said.is("do", "note");
     if (said.text("note").replace("\r\n", "\n").length() > PackDesk.LONGEST_NOTE) {
-      throw new BadRequestException(); // the page lets nobody write more
+      throw new BadRequestException(); // The page's field enforces the same limit.
     }
     PackView view =
         (note

@@ -7,12 +7,12 @@ import org.candour.time.Civil;
 import org.candour.web.shared.ReasonView;
 
 /**
- * The packs of a meeting or a review, with the button to make one.
+ * View model of the packs of a meeting or a review, with the button to create one.
  *
- * @param fresh how many papers have come since the last one
- * @param makes whether whoever looks may make one
- * @param making whether one is being made
- * @param against why none was made just now
+ * @param fresh the number of papers added since the last pack
+ * @param makes whether the user may create one
+ * @param making whether one is being built
+ * @param against the reasons why creating one was just refused
  */
 public record PacksPage(
     String of,
@@ -23,7 +23,6 @@ public record PacksPage(
     boolean making,
     List<ReasonView> against) {
 
-  /** One pack. */
   public record Line(String name, String href, String says) {}
 
   static PacksPage of(PacksView view, PackFrame frame, List<Reason> against) {

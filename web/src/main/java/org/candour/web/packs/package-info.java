@@ -1,6 +1,6 @@
 /**
- * Packs of meetings and reviews: to read as a page, and to take away as a file. Imports shared,
- * form, cases, meetings and casework.
+ * Pages for reading and downloading the packs of meetings and reviews. Depends on the shared web
+ * and form helpers, the case and meeting pages, and the application layer.
  */
 @NullMarked
 package org.candour.web.packs;

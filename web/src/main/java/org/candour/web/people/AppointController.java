@@ -8,7 +8,7 @@ import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Caller;
 import org.candour.web.form.Submitted;
 
-/** Appointing somebody who is known here. */
+/** Appoints a person who is already known to the partnership. */
 @Path("p/{partnership}/people/appoint")
 @Controller
 @RequestScoped

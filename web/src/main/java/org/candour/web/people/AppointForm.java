@@ -30,14 +30,14 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 import org.candour.wording.FrameworkNames;
 
-/** The appointment of one person, who may be invited by it. */
+/** The form that appoints one person, and invites them if they are new. */
 record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted said) {
-  /** Somebody who is not known here yet. */
+  /** The placeholder id of a person who is not yet known to the partnership. */
   static final PersonId NEWCOMER = InvitedPerson.called("now");
 
   private static final String WHAT = "what";
 
-  /** Which of those is meant that were found. */
+  /** The field that selects one of several matching roles. */
   private static final String WHICH = "which";
 
   private static final String AGENCY = "agency";
@@ -66,14 +66,14 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
     return invites() ? newcomer().name() : new Spans(view).name(person);
   }
 
-  /** What is found by what was typed. */
+  /** Returns the roles that match the search text. */
   private List<Pick> found() {
     return choices().found(said.text(WHAT)).stream()
         .map(one -> new Pick(one.value(), one.label(), said.is(WHICH, one.value())))
         .toList();
   }
 
-  /** What they are to hold, as a value of the list; empty while that is not said. */
+  /** Returns the value of the selected role; empty until one is identified. */
   private String what() {
     List<Pick> found = found();
     return found.stream()
@@ -83,7 +83,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
         .orElse("");
   }
 
-  /** The organisation that was chosen, else that of the post or seat. */
+  /** Returns the chosen agency, or else the agency of the post or seat. */
   private String agency() {
     String chosen = said.text(AGENCY);
     return chosen.isEmpty() ? choices().owner(what()).orElse("") : chosen;
@@ -97,7 +97,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
     return Dated.read(name, said).when().map(w -> w.day());
   }
 
-  /** What has to be declared of whoever holds this. */
+  /** Returns the declarations required of a holder of the role. */
   private List<Field> asked() {
     Set<String> ids = holding().map(framework()::declared).orElse(Set.of());
     return framework().appointmentAsks().values().stream()
@@ -105,7 +105,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
         .toList();
   }
 
-  /** Who makes this appointment, where it is neither this person nor the business unit. */
+  /** Returns who makes this appointment, if it is neither the caller nor the business unit. */
   private Optional<String> madeBy() {
     Set<String> by = holding().map(framework()::appointers).orElse(Set.of());
     Set<String> theirs =
@@ -118,7 +118,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
         : Optional.of(Sentence.or(by.stream().map(framework().register()::postName).toList()));
   }
 
-  /** Whether there is something to be answered before it can be checked. */
+  /** Whether a declarations stage is needed before the preview. */
   boolean asksMore() {
     return !asked().isEmpty() || madeBy().isPresent();
   }
@@ -178,7 +178,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
     return FormAnswers.read(ASK, asked(), said);
   }
 
-  /** What is wrong with what, for whom and when. */
+  /** Validates the role, the agency, the dates and any new person's details. */
   List<FieldError> wrong() {
     List<FieldError> wrong = new ArrayList<>();
     if (invites()) {
@@ -208,7 +208,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
         : FieldError.input(WHICH, "Choose which of these " + found + " they are to hold");
   }
 
-  /** What is wrong with what has to be declared. */
+  /** Validates the declarations. */
   List<FieldError> undeclared() {
     List<FieldError> wrong = new ArrayList<>(answers().wrong());
     asked().stream()
@@ -228,7 +228,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
     Dated.read(name, said).wrong().ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     String control =
@@ -241,7 +241,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
     return FieldError.of(reason, control);
   }
 
-  /** Whether a reason speaks of what was declared, so that its page is shown again. */
+  /** Whether all the reasons concern the declarations, so that their page should be shown again. */
   boolean ofDeclared(List<Reason> reasons) {
     return reasons.stream()
         .map(this::wrong)
@@ -249,9 +249,9 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
   }
 
   /**
-   * What is to be done.
+   * Builds the command.
    *
-   * @param handsOver whether whoever invites somebody gets the link, since no mail is sent
+   * @param handsOver whether the inviter is given the link because no email is sent
    */
   Command.OnPeople command(boolean handsOver) {
     return invites() ? invite(handsOver) : appoint();
@@ -280,7 +280,7 @@ record AppointForm(PersonId person, PeopleView view, Caller caller, Submitted sa
         answers().values());
   }
 
-  /** What somebody else has made is reported. */
+  /** Returns the command options. An appointment made by another party is recorded as a report. */
   Terms terms() {
     Terms plain = TermsFields.terms(said);
     return madeBy().isEmpty()

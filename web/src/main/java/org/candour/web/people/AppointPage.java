@@ -10,16 +10,16 @@ import org.candour.web.form.Submitted.Carried;
 import org.candour.web.form.TermsFields;
 
 /**
- * The pages of an appointment: what, for whom and when; what has to be declared; a look over both.
+ * View model of the stages of an appointment: role and dates, declarations, and preview.
  *
- * @param invites whether they are not known here yet, and are invited by it
- * @param address their work email address, where they are
- * @param typed what they are to hold, as it was typed
- * @param found what that may mean
- * @param choices all that there is
- * @param questions what the framework asks of whoever holds this
- * @param madeBy who makes this appointment, where it is not the business unit; empty otherwise
- * @param lines everything, to check
+ * @param invites whether the person is new and is invited by it
+ * @param address a new person's work email address
+ * @param typed the role search text
+ * @param found the matching roles
+ * @param choices all roles
+ * @param questions the declarations that the framework requires for the role
+ * @param madeBy who makes this appointment, if not the business unit; otherwise empty
+ * @param lines all the answers, for checking
  */
 public record AppointPage(
     String name,

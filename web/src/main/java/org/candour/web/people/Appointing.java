@@ -29,7 +29,10 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.eclipse.microprofile.config.Config;
 
-/** Appointing a person: what and when, what has to be declared, a look over both. */
+/**
+ * Base controller for appointing a person in three stages: role and dates, declarations, and
+ * preview.
+ */
 @Controller
 public abstract class Appointing {
   @Inject Casework casework;
@@ -120,6 +123,6 @@ public abstract class Appointing {
     return form(view, caller, said).orElseThrow(NotFoundException::new);
   }
 
-  /** Of whom it is; empty where the form names nobody who is known here. */
+  /** Builds the form for the appointee, or returns empty if it names no known person. */
   abstract Optional<AppointForm> form(PeopleView view, Caller caller, Submitted said);
 }

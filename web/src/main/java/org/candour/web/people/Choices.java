@@ -16,8 +16,8 @@ import org.candour.framework.Framework;
 import org.candour.web.form.Question.Pick;
 
 /**
- * Everything that somebody can be appointed to, to be looked for by its words. A seat that goes
- * with a post is not in it: whoever holds the post sits in it.
+ * The searchable list of roles to which a person can be appointed. Seats that come with a post are
+ * omitted, because the post holder sits in them automatically.
  */
 record Choices(Framework framework) {
   private static final String POST = "post:";
@@ -25,7 +25,7 @@ record Choices(Framework framework) {
   private static final String DEPUTY = "deputy:";
   private static final String AGENCY = "agency";
 
-  /** All of it, each in words that can be looked for. */
+  /** Returns all roles, with searchable labels. */
   List<Pick> all() {
     List<Pick> all = new ArrayList<>();
     framework.posts().values().forEach(p -> all.add(pick(POST + p.id(), p.name())));
@@ -35,8 +35,8 @@ record Choices(Framework framework) {
   }
 
   /**
-   * What somebody may mean who typed this: the one that is called so, or all that have its words or
-   * words that begin so.
+   * Returns the exact match for the text, or else all roles that contain its words as words or
+   * prefixes.
    */
   List<Pick> found(String typed) {
     List<String> wanted = PlainWords.wanted(typed);
@@ -70,7 +70,7 @@ record Choices(Framework framework) {
     return new Pick(value, label, false);
   }
 
-  /** The organisations, the first choice being that of the post or seat. */
+  /** Returns the agency options. The first stands for the agency of the post or seat. */
   List<Pick> agencies(String picked) {
     List<Pick> picks = new ArrayList<>();
     picks.add(new Pick("", "The one whose post or seat it is", picked.isEmpty()));
@@ -81,7 +81,7 @@ record Choices(Framework framework) {
     return picks;
   }
 
-  /** What was picked, for an agency; empty when it is none of the list. */
+  /** Returns the selected role for an agency, or empty if the value is not in the list. */
   Optional<Holding> holding(String picked, String agency) {
     boolean listed = all().stream().anyMatch(one -> one.value().equals(picked));
     String[] parts = picked.split(":", -1);
@@ -97,7 +97,7 @@ record Choices(Framework framework) {
     };
   }
 
-  /** The organisation whose post or seat it is, when it is one's own. */
+  /** Returns the agency that the post or seat belongs to, if any. */
   Optional<String> owner(String picked) {
     String[] parts = picked.split(":", -1);
     if (picked.startsWith(POST)) {

@@ -30,7 +30,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Ending an appointment, at once or with a day. */
+/** Ends an appointment, immediately or on a given date. */
 @Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")
 @Controller
 @RequestScoped

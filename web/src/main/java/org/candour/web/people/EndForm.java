@@ -25,7 +25,7 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 import org.candour.wording.PeopleEntryWords;
 
-/** The end of one appointment. */
+/** The form that ends an appointment. */
 record EndForm(Held held, PeopleView view, Caller caller, Submitted said) {
   private static final String WHEN = "when";
   private static final String UNTIL = "until";
@@ -48,7 +48,7 @@ record EndForm(Held held, PeopleView view, Caller caller, Submitted said) {
     return onADay() ? Dated.read(UNTIL, said).when().map(w -> w.day()) : Optional.empty();
   }
 
-  /** The first day without it, as the form says, or as it has ended already. */
+  /** Returns the first day without the appointment, from the form or from its recorded end. */
   LocalDate without() {
     LocalDate today = Civil.dayOf(view.now());
     Optional<LocalDate> last =
@@ -113,7 +113,7 @@ record EndForm(Held held, PeopleView view, Caller caller, Submitted said) {
     return wrong;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     boolean day = reason.field().filter(UNTIL::equals).isPresent();
     return FieldError.of(reason, day ? onADay() ? UNTIL : WHEN : "");

@@ -8,10 +8,10 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted.Carried;
 
 /**
- * The pages that end an appointment.
+ * View model of the form and preview for ending an appointment.
  *
- * @param left what nobody carries any more once it has ended
- * @param when {@code now}, {@code day}, or empty while that is not said
+ * @param left the work and seats left uncovered once it has ended
+ * @param when {@code now}, {@code day}, or empty until chosen
  */
 public record EndPage(
     String name,

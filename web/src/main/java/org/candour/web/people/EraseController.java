@@ -29,7 +29,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Erasing a name, a declaration or a reason in the partnership's own journal. */
+/** Erases a name, a declaration or a reason from the partnership's own journal. */
 @Path("p/{partnership}/people/erase/{place: \\d{1,9}}")
 @Controller
 @RequestScoped

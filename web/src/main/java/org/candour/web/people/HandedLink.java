@@ -6,14 +6,14 @@ import org.candour.edge.PublicAddress;
 import org.candour.time.Civil;
 
 /**
- * A link by which somebody comes in, for whoever hands it over. It is shown as the answer to the
- * form that made it, and never again: the service keeps only its hash.
+ * An invitation link for the inviter to pass on. It is shown only in the response to the form that
+ * created it, because only its hash is stored.
  *
- * @param name of the person it is for
- * @param until the day on which it ends, in words
+ * @param name the invitee's name
+ * @param until the expiry date, formatted
  */
 public record HandedLink(String name, String address, String until) {
-  /** In full, by the public address or else by the one that this request came to. */
+  /** Builds the absolute URL from the configured public URL, or else from the request's origin. */
   public static HandedLink of(MadeLink link, HttpServletRequest request) {
     String asked = request.getRequestURL().toString();
     String here =

@@ -12,13 +12,13 @@ import org.candour.casework.request.Caller;
 import org.candour.time.Civil;
 import org.candour.web.form.Submitted;
 
-/** Inviting somebody who is not known here, with what they are to hold once they have come in. */
+/** Invites a new person, with the appointment that they will hold once they accept. */
 @Path("p/{partnership}/people/invite")
 @Controller
 @RequestScoped
 public class InviteController extends Appointing {
 
-  /** They begin today unless another day is said. */
+  /** Builds the form, with the start date defaulting to today. */
   @Override
   Optional<AppointForm> form(PeopleView view, Caller caller, Submitted said) {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();

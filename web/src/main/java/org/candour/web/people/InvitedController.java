@@ -41,7 +41,9 @@ public class InvitedController {
   @Inject Pages pages;
   @Inject Config config;
 
-  /** What was sent too late is found where the invitations are. */
+  /**
+   * Redirects a GET, as after an expired session, to the people page, which lists the invitations.
+   */
   @GET
   public Response people(
       @PathParam("partnership") String partnership, @Context SecurityContext security) {
@@ -109,7 +111,7 @@ public class InvitedController {
         : Done.INVITATION_SENT;
   }
 
-  /** After somebody was invited: the link, where no mail takes it to them. */
+  /** Responds to a successful invitation, showing the link if it is not sent by email. */
   static Response invited(PeopleView now, Caller caller, Pages pages, HttpServletRequest request) {
     return completed(now, Done.INVITATION_SENT, caller, pages, request);
   }

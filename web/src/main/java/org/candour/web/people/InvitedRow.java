@@ -3,11 +3,11 @@ package org.candour.web.people;
 import java.util.List;
 
 /**
- * Somebody who was invited and has not come in.
+ * A pending invitation.
  *
- * @param since when that was, in a sentence
- * @param until how long their link works, in a sentence
- * @param holds what waits for them
+ * @param since a sentence saying when it was sent
+ * @param until a sentence saying when its link expires
+ * @param holds the appointments that await the invitee
  */
 public record InvitedRow(
     String who, String name, String href, String since, String until, List<String> holds) {}

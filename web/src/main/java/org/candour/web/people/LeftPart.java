@@ -9,15 +9,16 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Badge;
 
 /**
- * What has nobody to do it, as pages about people show it.
+ * The seats and due work that have no one to cover them, as shown on the people pages.
  *
- * @param seats the seats and posts that fall vacant, a sentence each
+ * @param seats one sentence for each seat or post that falls vacant
  */
 public record LeftPart(List<String> seats, List<Row> due) {
   /**
-   * Something due.
+   * One due task.
    *
-   * @param where the case or body, with a full stop; empty where who owes it says that
+   * @param where the case or body, with a full stop; empty if it is the same as the responsible
+   *     party
    */
   public record Row(String name, String href, String where, String owes, String day) {}
 
@@ -42,7 +43,7 @@ public record LeftPart(List<String> seats, List<Row> due) {
         Civil.words(Badge.lastDay(row.dueBefore())));
   }
 
-  /** Whether there is somebody for everything. */
+  /** Whether everything is covered. */
   public boolean isEmpty() {
     return Stream.concat(seats.stream(), due.stream()).findAny().isEmpty();
   }

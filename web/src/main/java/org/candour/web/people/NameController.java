@@ -28,7 +28,7 @@ import org.candour.web.shared.Done;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Adding a person, or giving one another name. */
+/** Adds or renames a person. */
 @Path("p/{partnership}/people/name")
 @Controller
 @RequestScoped

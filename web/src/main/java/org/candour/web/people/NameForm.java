@@ -14,14 +14,14 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
-/** A person who is to be known here, or who is to go by another name. */
+/** The form that adds or renames a person. */
 record NameForm(PeopleView view, Caller caller, Submitted said) {
   private static final String WHO = "who";
   private static final String NAME = "name";
   private static final String ADDRESS = "address";
   private static final int LONGEST = 80;
 
-  /** The person, when they are known here already. */
+  /** Returns the person, if they are already known to the partnership. */
   Optional<PersonId> known() {
     return new Spans(view).person(said.text(WHO));
   }
@@ -48,7 +48,7 @@ record NameForm(PeopleView view, Caller caller, Submitted said) {
         ErrorSummary.of(wrong));
   }
 
-  /** By what they are reached by mail until now. */
+  /** Returns the person's current email address. */
   private String reached() {
     return known().flatMap(view.roster()::address).orElse("");
   }
@@ -76,7 +76,7 @@ record NameForm(PeopleView view, Caller caller, Submitted said) {
     return wrong;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   static FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(

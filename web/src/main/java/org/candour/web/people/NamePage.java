@@ -3,12 +3,12 @@ package org.candour.web.people;
 import org.candour.web.form.ErrorSummary;
 
 /**
- * The form for a person's name, and the look over it.
+ * View model of the form and preview for a person's name.
  *
- * @param renaming whether the person is known here and is to go by another name
- * @param before the name they go by
- * @param who what the sign-in calls them
- * @param address their work email address; empty for none
+ * @param renaming whether an existing person is being renamed
+ * @param before their current name
+ * @param who their sign-in identifier
+ * @param address their work email address; empty if there is none
  */
 public record NamePage(
     String action,

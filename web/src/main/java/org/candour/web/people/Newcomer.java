@@ -7,7 +7,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Line;
 import org.candour.web.form.Submitted;
 
-/** Who is to be invited, as a form says it. */
+/** The form fields that describe the person to invite. */
 record Newcomer(Submitted said) {
   static final String NAME = "name";
   static final String ADDRESS = "address";
@@ -17,7 +17,7 @@ record Newcomer(Submitted said) {
     return said.text(NAME);
   }
 
-  /** Without the name that mail programs copy along. */
+  /** Returns the email address, without any display name pasted from an email client. */
   String address() {
     return WorkAddress.meant(said.text(ADDRESS));
   }

@@ -10,9 +10,9 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 
-/** Where the pages about people are. */
+/** URLs and page layouts of the people pages. */
 final class PeopleAddress {
-  /** Below people: who has read what is of no one case. */
+  /** The path, below the people page, of the access log for data outside any case. */
   static final String READ = "/readings";
 
   private PeopleAddress() {}
@@ -21,7 +21,10 @@ final class PeopleAddress {
     return Addresses.of("p", caller.who().partnership().value(), "people");
   }
 
-  /** What the sign-in calls somebody may hold any sign, so it is no part of a path. */
+  /**
+   * Returns a person's URL. The id is a query parameter, because a sign-in identifier may contain
+   * any character.
+   */
   static String person(Caller caller, PersonId person) {
     return people(caller) + "/person?who=" + Addresses.encoded(person.value());
   }
@@ -62,7 +65,7 @@ final class PeopleAddress {
     return page(caller, title).under(Link.to("People", people(caller)));
   }
 
-  /** The pages beside each other, with one of them open. */
+  /** Returns the tabs, with the given one active. */
   static List<Link> tabs(Caller caller, PeopleView view, String open) {
     List<Link> tabs = new ArrayList<>();
     tabs.add(tab(caller, "People", "", open));

@@ -30,7 +30,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The people of a partnership, the seats of its bodies, and its own journal. */
+/** Shows a partnership's people, the seats of its bodies, and its own journal. */
 @Path("p/{partnership}/people")
 @Controller
 @RequestScoped
@@ -75,7 +75,10 @@ public class PeopleController {
         PersonPage.of(person, view, left(ended, view, caller), caller));
   }
 
-  /** What an appointment left behind that has just ended; nothing while it still runs. */
+  /**
+   * Returns the work left uncovered by an appointment that has just been ended; empty if it has not
+   * been.
+   */
   private LeftPart left(String ended, PeopleView view, Caller caller) {
     return view.roster()
         .appointment(ended)

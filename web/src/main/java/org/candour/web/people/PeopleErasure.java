@@ -18,10 +18,13 @@ import org.candour.web.erasure.ErasureForm.Answer;
 import org.candour.web.form.Submitted;
 import org.candour.wording.PeopleEntryWords;
 
-/** What may be erased in the journal of a partnership: names, declarations and reasons. */
+/** Determines what can be erased from a partnership's journal: names, declarations and reasons. */
 record PeopleErasure(PeopleHistory history, Caller caller) {
 
-  /** The form, if there is such an entry with something that this person may erase. */
+  /**
+   * Returns the form, or empty if the entry does not exist or has nothing that the caller may
+   * erase.
+   */
   Optional<ErasureForm> form(long place, Submitted said) {
     return history.entries().stream()
         .filter(e -> e.place() == place)
@@ -46,7 +49,10 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
         history.people().tag());
   }
 
-  /** What they hold now: it goes on without a name until it is ended. */
+  /**
+   * Describes the person's current appointments, which continue without a name until they are
+   * ended.
+   */
   private String holds(Entry entry) {
     if (!(entry.what() instanceof PersonNamed named)) {
       return "";
@@ -62,7 +68,10 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
         : "They hold this today: " + Sentence.and(now) + ". Erasing the name ends none of it. ";
   }
 
-  /** What was recorded of their name and of how to reach them before or since is theirs too. */
+  /**
+   * Returns the entry's erasable answers, plus the same person's names and contact details in other
+   * entries.
+   */
   private List<Answer> all(Entry entry) {
     List<Answer> all = new ArrayList<>(answers(entry));
     about(entry)
@@ -76,7 +85,10 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
     return all;
   }
 
-  /** Whose name or telephone it holds; whoever was invited is who they came in as. */
+  /**
+   * Returns the person whose name or telephone number the entry holds, resolving an invitee to the
+   * account that accepted.
+   */
   private Optional<PersonId> about(Entry entry) {
     if (entry.what() instanceof AccountConfirmationRequested request) {
       return Optional.of(request.person());

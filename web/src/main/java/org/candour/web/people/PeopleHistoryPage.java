@@ -13,7 +13,7 @@ import org.candour.web.shared.Link;
 import org.candour.wording.EntryWords;
 import org.candour.wording.PeopleEntryWords;
 
-/** The journal of a partnership, newest first. */
+/** View model of a partnership's journal, newest first. */
 public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Event> events) {
   static PeopleHistoryPage of(PeopleHistory history, Caller caller) {
     PeopleEntryWords words = history.words();

@@ -37,13 +37,13 @@ public record PeoplePage(
     List<InvitedRow> invited,
     List<Tried> tried,
     ErrorSummary wrong) {
-  /** For how long it is told that somebody else tried a link. */
+  /** How long an attempt to reuse an invitation link is reported. */
   private static final Duration LATELY = Duration.ofDays(30);
 
-  /** Somebody else tried the link of this person after it was used. */
+  /** An attempt by another account to use this person's link after it was used. */
   public record Tried(Link person, String when) {}
 
-  /** One person with what they hold. */
+  /** One person and their appointments. */
   public record Row(
       String name, String href, List<Span> now, List<Span> later, List<Span> earlier) {}
 
@@ -71,7 +71,7 @@ public record PeoplePage(
         ErrorSummary.of(List.of()));
   }
 
-  /** For those who invite: everybody else sees who is there. */
+  /** Returns the pending invitations, which only users who can invite may see. */
   private static List<InvitedRow> invited(PeopleView view, Caller caller) {
     return view.manages()
         ? view.roster().people().stream()
@@ -94,7 +94,7 @@ public record PeoplePage(
         .toList();
   }
 
-  /** The same with what stood against a button. */
+  /** Returns a copy that shows the errors from a refused action. */
   PeoplePage failing(List<FieldError> against) {
     return new PeoplePage(
         tabs,

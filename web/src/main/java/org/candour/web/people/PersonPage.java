@@ -14,21 +14,20 @@ import org.candour.time.Civil;
 import org.candour.wording.PeopleEntryWords;
 
 /**
- * One person with everything they hold, held or are to hold.
+ * View model of one person and their past, current and future appointments.
  *
- * @param signIn what the sign-in calls them; empty for those who do not appoint
- * @param address their work email address; empty where none is known, and for those who do not
- *     appoint
- * @param telephone for those who appoint, and for themself
- * @param cover who covers for them and when, in a sentence
- * @param reach where that is changed; empty for those who may not
- * @param invited how their invitation stands while they have not come in; none for others
- * @param here where that is sent again and withdrawn
- * @param appoint where they are appointed to something; empty for those who may not
- * @param rename where their name is changed; empty for those who may not
- * @param retention where it is said how long they are kept; empty but for the business unit
- * @param self whether this is who looks
- * @param left what nobody carries any more since an appointment of theirs has just ended
+ * @param signIn their sign-in identifier; empty for users who cannot appoint
+ * @param address their work email address; empty if unknown, and for users who cannot appoint
+ * @param telephone shown to users who can appoint and to the person themself
+ * @param cover a sentence saying who covers for them and when
+ * @param reach the URL for changing contact details; empty if the user may not
+ * @param invited their invitation, while it is pending
+ * @param here the URL for resending or withdrawing it
+ * @param appoint the URL for appointing them; empty if the user may not
+ * @param rename the URL for renaming them; empty if the user may not
+ * @param retention the URL of their retention details; empty outside the business unit
+ * @param self whether this is the current user
+ * @param left the work left uncovered by an appointment of theirs that has just been ended
  */
 public record PersonPage(
     String name,
@@ -46,14 +45,14 @@ public record PersonPage(
     boolean self,
     LeftPart left,
     List<Section> sections) {
-  /** Those of one time. */
+  /** The current, future or past appointments. */
   public record Section(String title, String none, List<Row> rows) {}
 
   /**
-   * One appointment with what may be done with it.
+   * One appointment and its actions.
    *
-   * @param end where it is ended; empty where it is over
-   * @param withdraw where it is taken back
+   * @param end the URL for ending it; empty if it is over
+   * @param withdraw the URL for withdrawing it
    */
   public record Row(PeoplePage.Span span, String because, String end, String withdraw) {}
 

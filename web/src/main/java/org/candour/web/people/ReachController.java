@@ -26,7 +26,7 @@ import org.candour.web.shared.Done;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** How somebody is reached, for themself and for those who keep the people. */
+/** Edits a person's contact details, for the person themself and for users who manage people. */
 @Path("p/{partnership}/people/reach")
 @Controller
 @RequestScoped

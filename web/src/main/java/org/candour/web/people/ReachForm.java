@@ -23,14 +23,14 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 import org.candour.wording.NameOrder;
 
-/** The telephone of one person, and who covers for them. */
+/** The form for a person's telephone number and who covers for them. */
 record ReachForm(PersonId person, PeopleView view, Caller caller, Submitted said) {
   private static final String TELEPHONE = "telephone";
   private static final String BY = "by";
   private static final String FROM = "from";
   private static final String UNTIL = "until";
 
-  /** A form that was not sent yet shows how it is. */
+  /** Whether the form has been submitted. Until then it shows the stored values. */
   private boolean sent() {
     return said.fields().containsKey(TELEPHONE);
   }
@@ -39,7 +39,7 @@ record ReachForm(PersonId person, PeopleView view, Caller caller, Submitted said
     return view.roster().reach(person);
   }
 
-  /** What is over is not offered again. */
+  /** Returns the stored cover arrangement, unless it has ended. */
   private Optional<Covering> covered() {
     return before().cover().filter(its -> !its.until().isBefore(Civil.dayOf(view.now())));
   }
@@ -69,7 +69,7 @@ record ReachForm(PersonId person, PeopleView view, Caller caller, Submitted said
             "");
   }
 
-  /** Whoever holds something today. */
+  /** Returns the other people who hold an appointment today. */
   private List<Pick> others(String picked) {
     return view.roster()
         .appointments()
@@ -106,7 +106,7 @@ record ReachForm(PersonId person, PeopleView view, Caller caller, Submitted said
     }
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   static FieldError wrong(Reason reason) {
     return FieldError.of(
         reason,

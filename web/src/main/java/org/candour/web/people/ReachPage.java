@@ -6,10 +6,10 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 
 /**
- * The form for how somebody is reached.
+ * View model of the contact details form.
  *
- * @param self whether this is who looks
- * @param others who may cover for them
+ * @param self whether this is the current user
+ * @param others the people who can cover for them
  */
 public record ReachPage(
     String name,

@@ -8,7 +8,7 @@ import org.candour.web.cases.ReadingsPage;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
 
-/** Who has read what is of the partnership and of no one case. */
+/** View model of the access log for partnership data outside any case. */
 public record ReadPage(List<Link> tabs, List<ReadingsPage.Row> rows, Pager pager) {
   static ReadPage of(Lists.Page<Lists.ReadingRow> page, PeopleView view, Caller caller) {
     return new ReadPage(

@@ -25,11 +25,11 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.ReasonView;
 
 /**
- * The seats of every body on a day: who holds them, who deputises and what is vacant.
+ * View model of every body's seats on a date: holders, deputies and vacancies.
  *
- * @param day in words
- * @param on the day as it was asked for
- * @param unheld posts that agencies lack where each is to have one, each with its rule
+ * @param day the date, formatted
+ * @param on the date as entered
+ * @param unheld the required posts that agencies have not filled, each with its rule
  */
 public record SeatsPage(
     List<Link> tabs,
@@ -46,8 +46,8 @@ public record SeatsPage(
   /**
    * One seat.
    *
-   * @param note what it goes with and how many places it has
-   * @param vacancies what is vacant of it, each with its rule
+   * @param note its agency, associated posts and number of places
+   * @param vacancies its vacancies, each with its rule
    */
   public record SeatRow(
       String name,

@@ -11,9 +11,9 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 import org.candour.wording.FrameworkNames;
 
-/** Appointments in words, and in time. */
+/** Formats appointments and classifies them as current, future or past. */
 record Spans(PeopleView view) {
-  /** When something is held, seen from the moment of the page. */
+  /** When an appointment is held, relative to the time of the page. */
   enum Time {
     NOW,
     LATER,
@@ -35,7 +35,7 @@ record Spans(PeopleView view) {
     return view.framework().register().agencyName(held.appointment().agency());
   }
 
-  /** "Since 1 April 2026, until 31 March 2028". */
+  /** Formats the period, as in "Since 1 April 2026, until 31 March 2028". */
   String when(Appointment its) {
     String from = Civil.words(its.from());
     Optional<String> until = its.until().map(Civil::words);
@@ -57,14 +57,14 @@ record Spans(PeopleView view) {
     return view.names().getOrDefault(person.value(), person.value());
   }
 
-  /** Whoever came in by an invitation is found by the id that they had before, too. */
+  /** Finds a known person by id, including by the id that they had as an invitee. */
   Optional<PersonId> person(String id) {
     return PersonId.of(id)
         .map(view.roster()::who)
         .filter(person -> view.roster().people().contains(person));
   }
 
-  /** How the invitation of somebody stands who has not come in: "Invited on 14 January 2026". */
+  /** Describes a person's pending invitation, if they have one. */
   Optional<InvitedRow> invited(PersonId person, Caller caller) {
     return view.roster()
         .invitation(person)

@@ -34,7 +34,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Taking back an entry about an appointment that was made by mistake. */
+/** Withdraws an appointment entry that was made by mistake. */
 @Path("p/{partnership}/people/withdraw/{place: \\d{1,9}}")
 @Controller
 @RequestScoped

@@ -3,10 +3,10 @@ package org.candour.web.people;
 import org.candour.web.form.ErrorSummary;
 
 /**
- * An entry that is to be withdrawn.
+ * View model of the confirmation for withdrawing an appointment entry.
  *
- * @param title what it says
- * @param ofAnEnd whether it is the end of an appointment, which then runs on
+ * @param title the entry's title
+ * @param ofAnEnd whether the entry ends an appointment, which then continues
  */
 public record WithdrawPage(
     String title,

@@ -1,6 +1,6 @@
 /**
- * The people of a partnership and what they hold. Imports shared, form, cases, erasure and
- * casework.
+ * Pages for a partnership's people and their appointments. Depends on the shared web and form
+ * helpers, the case and erasure pages, and the application layer.
  */
 @NullMarked
 package org.candour.web.people;

@@ -8,14 +8,14 @@ import org.candour.journal.Happening.PolicyApproved;
 import org.candour.journal.Happening.PolicyReturned;
 import org.candour.time.Civil;
 
-/** What became of a version that was sent for approval: who answered, when, and why. */
+/** Describes the responses to a version that was sent for approval: who responded, when and why. */
 public final class Answered {
   private Answered() {}
 
   /**
-   * One sentence for each answer.
+   * Returns one sentence for each response.
    *
-   * @param names by person
+   * @param names display names by person id
    */
   public static List<String> all(List<Entry> answers, Map<String, String> names) {
     return answers.stream().map(entry -> says(entry, names)).toList();

@@ -32,7 +32,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The policy in force today in plain words. */
+/** Shows the policy in force today in plain language. */
 @Path("p/{partnership}/policy")
 @Controller
 @RequestScoped
@@ -59,7 +59,10 @@ public class PolicyController {
     return casework.policyUpdates().isAvailable(caller.who()) ? policy(caller) + "/update" : "";
   }
 
-  /** The business unit changes it; everybody sees its versions. */
+  /**
+   * Returns the action links. The business unit can change the policy, and all users can see its
+   * versions.
+   */
   private List<Link> doors(Caller caller) {
     String policy = policy(caller);
     List<Link> doors = new ArrayList<>();
@@ -94,7 +97,7 @@ public class PolicyController {
         + ")";
   }
 
-  /** The next version, where one is published that takes effect later. */
+  /** Describes the next version, if one is published to take effect later. */
   private String next(Caller caller) {
     LocalDate today = Civil.dayOf(clock.instant());
     return casework.partnerships().frameworks(caller.who()).stream()
@@ -105,7 +108,7 @@ public class PolicyController {
         .orElse("");
   }
 
-  /** What the checker would have looked at in the document of this version. */
+  /** Returns the checker's warnings for the version in force. */
   private List<WarningView> warnings(Caller caller) {
     Posted posted = Posted.to(caller.who().partnership(), Civil.dayOf(clock.instant()));
     return casework.partnerships().frameworks(caller.who()).stream()

@@ -48,9 +48,9 @@ public record PolicyPage(
     String update) {
   static final String TITLE = "Your policy in plain words";
 
-  /** Something in the document to look at, which stops nothing. */
+  /** A non-blocking warning about the document. */
   public record WarningView(String says, String mend, String where) {
-    /** Those of a published text, which can always be read. */
+    /** Maps the warnings of a published text, which always parses. */
     public static List<WarningView> all(String yaml, List<Defect> warnings) {
       return warnings.isEmpty()
           ? List.of()
@@ -67,32 +67,31 @@ public record PolicyPage(
     }
   }
 
-  /** Names and settings. */
+  /** A glossary of names and settings. */
   public record GlossaryView(String id, String title, List<TermView> terms) {}
 
-  /** A name or setting; the reading is empty where none was taken. */
+  /** A name or setting. The reading is empty if no interpretation was needed. */
   public record TermView(String name, String means, String reading) {}
 
-  /** A part with a heading. */
   public record ChapterView(
       String id, String title, List<ClauseView> clauses, List<ChapterView> chapters) {}
 
-  /** What is stated, and beside it the rules it rests on. */
+  /** Statements and the rules that they are based on. */
   public record ClauseView(List<StatementView> statements, List<RuleNote> rules) {}
 
   /**
-   * One statement; its topic is empty where it goes on with the one before.
+   * One statement. Its topic is empty if it continues the previous one.
    *
-   * @param spot what the address of its form ends in
+   * @param spot the query string of its edit form's URL
    */
   public record StatementView(
       String topic, String says, List<Saying> parts, boolean silent, String spot) {}
 
   /**
-   * A rule beside what is stated.
+   * A rule shown beside a statement.
    *
-   * @param anchor its id on the page; empty wherever it stands a second time
-   * @param href to where it stands first
+   * @param anchor its HTML id; empty after its first occurrence
+   * @param href a link to its first occurrence
    */
   public record RuleNote(
       String id,
@@ -104,7 +103,7 @@ public record PolicyPage(
       String colour,
       String assumed) {}
 
-  /** That another version is published and takes effect later. */
+  /** Describes a published version that takes effect later. */
   static String next(Framework next) {
     return "Version "
         + next.version()
@@ -115,7 +114,7 @@ public record PolicyPage(
         + " Cases and reviews that have begun stay on the version that they began under.";
   }
 
-  /** The same with what can be done with it, and where each of its sentences is changed. */
+  /** Returns a copy with action links and the base URL for editing sentences. */
   PolicyPage leadingTo(List<Link> others, String part) {
     return new PolicyPage(
         version,
@@ -136,7 +135,6 @@ public record PolicyPage(
         version, next, readings, warnings, about, chapters, names, doors, change, url);
   }
 
-  /** A policy in sentences. */
   public static PolicyPage of(PlainPolicy policy, String next, List<WarningView> warnings) {
     Writer writer = new Writer();
     List<ChapterView> chapters = policy.chapters().stream().map(writer::chapter).toList();
@@ -176,7 +174,7 @@ public record PolicyPage(
         rule.assumed().orElse(""));
   }
 
-  /** A rule beside what is stated, on a page that has no place for each. */
+  /** Builds a rule note without an anchor, for use on other pages. */
   public static RuleNote note(Rule rule) {
     return note(rule, "");
   }
@@ -191,7 +189,7 @@ public record PolicyPage(
     };
   }
 
-  /** Goes through the chapters in order, so that each rule has its place where it stands first. */
+  /** Maps the chapters in order, anchoring each rule at its first occurrence. */
   private static final class Writer {
     private final Set<String> placed = new HashSet<>();
 

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.candour.casework.store.policy.DraftRow;
 
 /**
- * The revision that a form, or a file, was made from, with a mark of its draft: what was written
- * for one draft is not saved in another that has come as far.
+ * Encodes the draft revision that a form or file was based on. The token includes part of the draft
+ * id, so that an edit is never saved to another draft with the same revision number.
  */
 public final class SeenRevision {
   private static final int TAIL = 6;
@@ -16,16 +16,16 @@ public final class SeenRevision {
 
   private SeenRevision() {}
 
-  /** As forms and names of files carry it. */
+  /** Returns the token used in forms and file names. */
   public static String of(DraftRow draft, int revision) {
     return tail(draft) + "-" + revision;
   }
 
   /**
-   * The number that a form carries.
+   * Parses the revision number that a form sent.
    *
-   * @throws NotFoundException where it is of another draft, or is none: whoever sent it gets back
-   *     what they wrote
+   * @throws NotFoundException if the token is malformed or belongs to another draft; the user is
+   *     then shown their input
    */
   public static int in(String sent, DraftRow draft) {
     return PLAIN.matcher(sent).matches()
@@ -33,7 +33,10 @@ public final class SeenRevision {
         : within(sent, draft).orElseThrow(NotFoundException::new);
   }
 
-  /** The number in a longer text, such as the name of a file; none where it is of another draft. */
+  /**
+   * Finds the revision number in a longer text, such as a file name. Returns empty if it has no
+   * token for this draft.
+   */
   public static Optional<Integer> within(String text, DraftRow draft) {
     Matcher its = Pattern.compile(tail(draft) + "-([0-9]{1,6})(?![0-9])").matcher(text);
     return its.find() ? Optional.of(Integer.valueOf(its.group(1))) : Optional.empty();

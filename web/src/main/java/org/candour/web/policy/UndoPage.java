@@ -14,13 +14,13 @@ import org.candour.tenancy.PersonId;
 import org.candour.time.Civil;
 
 /**
- * Why a change of the draft was not undone, and what can be done instead.
+ * View model that explains why a change to the draft was not undone, and what can be done instead.
  *
- * @param says why, in sentences
- * @param draft the draft's own page
- * @param revision the change
- * @param upTo the newest revision, where what was changed since can be undone too; else 0
- * @param changes what would read otherwise then
+ * @param says the reasons, as sentences
+ * @param draft the URL of the draft
+ * @param revision the token of the change
+ * @param upTo the newest revision, if the later changes can be undone too; otherwise 0
+ * @param changes the sentences that would then change
  */
 public record UndoPage(
     String title, List<String> says, String draft, String revision, int upTo, List<Row> changes) {
@@ -29,19 +29,19 @@ public record UndoPage(
     changes = List.copyOf(changes);
   }
 
-  /** A sentence as it is now, and as it would be. */
+  /** A sentence as it is now and as it would become. */
   public record Row(String part, String newest, String mine) {}
 
-  /** Where nothing can be done but to go back. */
+  /** Builds the page for a refusal that offers no alternative. */
   static UndoPage against(String title, List<String> says, String draft) {
     return new UndoPage(title, says, draft, "", 0, List.of());
   }
 
   /**
-   * The same parts were changed again since.
+   * Builds the page for a conflict with later changes to the same sections.
    *
-   * @param now the draft with the text that there would be
-   * @param texts every revision of it
+   * @param now the draft with the text that would result
+   * @param texts returns the text of any revision
    */
   static UndoPage since(
       DraftView now, int revision, PersonId who, String draft, IntFunction<PolicyText> texts) {
@@ -74,7 +74,7 @@ public record UndoPage(
             .toList());
   }
 
-  /** What a text, or its examples, has in the parts that both were at. */
+  /** Returns the values of the conflicting sections in a policy text and its examples. */
   private static List<Object> standing(DraftView now, PolicyText policy) {
     return Stream.of(policy.text(), policy.examples())
         .map(Layout::of)

@@ -21,17 +21,17 @@ import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.candour.web.shared.Pages;
 
-/** Takes back a change of the draft. Where the same was changed since, it asks first. */
+/** Undoes a change to the draft, asking first if the same sections have been changed since. */
 @ApplicationScoped
 public class UndoPages {
   @Inject Casework casework;
   @Inject Pages pages;
 
   /**
-   * Answers a form that takes back one revision.
+   * Handles a form that undoes one revision.
    *
-   * @param upTo the newest revision where what was changed since goes back too; else 0
-   * @param done where to go on once it is undone
+   * @param upTo the newest revision, if later changes are to be undone too; otherwise 0
+   * @param done builds the response after a successful undo
    */
   public Response undo(
       Caller caller,

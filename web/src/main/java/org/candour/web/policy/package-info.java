@@ -1,4 +1,4 @@
-/** The partnership's policy in plain words, to be read and approved. */
+/** Pages that present a partnership's policy in plain language, for reading and approval. */
 @NullMarked
 package org.candour.web.policy;
 

@@ -23,7 +23,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** What was refused in a partnership, for the business unit and the scrutineer. */
+/** Shows a partnership's refused commands to the business unit and the scrutineer. */
 @Path("p/{partnership}/refusals")
 @Controller
 @RequestScoped

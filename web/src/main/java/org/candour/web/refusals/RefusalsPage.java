@@ -11,7 +11,7 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
 import org.candour.web.shared.ReasonView;
 
-/** What was refused, as its page shows it. */
+/** View model of the refused commands. */
 public record RefusalsPage(List<Row> rows, Pager pager) {
   private static final String CHANGED = "What they had seen had changed meanwhile.";
   private static final String NO_RULE =
@@ -21,8 +21,8 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
   /**
    * One refusal.
    *
-   * @param where the case or the meeting; none where it is of neither, or of a case that does not
-   *     open for whoever reads this
+   * @param where a link to the case or meeting; empty if it concerns neither, or a case that the
+   *     user has no access to
    */
   public record Row(
       String when, String name, String wanted, List<Link> where, List<ReasonView> reasons) {}
@@ -58,7 +58,7 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
         : one.rules().stream().map(RefusalsPage::reason).toList();
   }
 
-  /** Only a rule that today’s policy has can be led to. */
+  /** Describes a broken rule, linking to it only if the current policy still has it. */
   private static ReasonView reason(Refused.Broken rule) {
     if (rule.today()) {
       return rule.stated().map(ReasonView::of).orElseGet(() -> plain(rule.id()));

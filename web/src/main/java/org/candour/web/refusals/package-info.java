@@ -1,4 +1,7 @@
-/** What was refused in a partnership. Imports shared and casework. */
+/**
+ * The log of a partnership's refused commands. Depends on the shared web helpers and the
+ * application layer.
+ */
 @NullMarked
 package org.candour.web.refusals;
 

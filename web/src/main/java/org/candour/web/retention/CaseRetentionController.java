@@ -22,7 +22,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** How long a case is kept. For others than the business unit it is not there. */
+/** The retention page of a case. Responds with 404 to users outside the business unit. */
 @Path("p/{partnership}/cases/{reference}/retention")
 @Controller
 @RequestScoped

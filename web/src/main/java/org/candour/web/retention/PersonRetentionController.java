@@ -24,9 +24,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How long what is known of somebody is kept. For others than the business unit it is not there.
- */
+/** The retention page of a person's data. Responds with 404 to users outside the business unit. */
 @Path("p/{partnership}/people/retention")
 @Controller
 @RequestScoped

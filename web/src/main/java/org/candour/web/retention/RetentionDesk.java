@@ -23,7 +23,10 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The page of one record and its forms: a hold at once, an erasure after a look over it. */
+/**
+ * Handles the retention page of one record. A hold takes effect at once; an erasure needs
+ * confirmation.
+ */
 record RetentionDesk(Casework casework, Pages pages, Caller caller, RecordOf of) {
   private static final String REASON = "reason";
   private static final String SURE = "sure";
@@ -82,7 +85,7 @@ record RetentionDesk(Casework casework, Pages pages, Caller caller, RecordOf of)
                 ""));
   }
 
-  /** Nobody is asked whether to erase what cannot be. */
+  /** Shows the page. The confirmation is offered only if the record can be erased. */
   private Response show(
       int status, FormStage stage, Submitted said, List<FieldError> wrong, String done) {
     RetentionView view =

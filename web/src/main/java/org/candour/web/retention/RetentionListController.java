@@ -21,7 +21,10 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** What is past its time. For others than the business unit it is not there. */
+/**
+ * Lists the records past their retention period. Responds with 404 to users outside the business
+ * unit.
+ */
 @Path("p/{partnership}/retention")
 @Controller
 @RequestScoped

@@ -13,19 +13,19 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
 /**
- * What is past its time, and what is on hold.
+ * View model of the records past their retention period and those on hold.
  *
- * @param set whether the policy says how long anything is kept
+ * @param set whether the policy sets any retention period
  */
 public record RetentionListPage(
     boolean set, List<Kept> past, boolean more, List<Kept> held, String storedData) {
   static final String TITLE = "Records past their time";
 
   /**
-   * A record. What it has not is empty.
+   * One record. Values that do not apply are empty.
    *
-   * @param home the case, the meeting or the person
-   * @param href where it is put on hold or erased
+   * @param home the URL of the case, meeting or person
+   * @param href the URL for placing a hold or erasing it
    */
   public record Kept(
       String title,

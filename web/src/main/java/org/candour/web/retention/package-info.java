@@ -1,5 +1,6 @@
 /**
- * What is past its time, holds, and the erasure of a whole record. Imports form, look and shared.
+ * Pages for data retention: records past their retention period, holds, and erasure of a whole
+ * record. Depends on the form, preview and shared web helpers.
  */
 @NullMarked
 package org.candour.web.retention;

@@ -35,7 +35,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** Asking the agencies what they know, and reminding those that have not answered. */
+/** Requests returns from agencies, and reminds those that have not answered. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/agencies")
 @Controller
 @RequestScoped
@@ -59,7 +59,7 @@ public class AgenciesController {
     return show(200, open(security), Submitted.nothing(), List.of(), done);
   }
 
-  /** {@code do} says whether they are asked or reminded. */
+  /** Asks or reminds the agencies, according to the {@code do} field. */
   @POST
   @AtMost(SentForm.NARRATIVES)
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {

@@ -16,16 +16,16 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
-/** What the business unit sends to ask agencies, or to remind them. */
+/** The business unit's form for asking or reminding agencies. */
 record AgenciesForm(String review, String step, Submitted said) {
   static final String AGENCIES = "agencies";
 
-  /** In the field of this name stands who is to be the contact of an agency. */
+  /** The prefix of the field that names an agency's contact. */
   static final String CONTACT = "contact-";
 
   static final String WORDS = "words";
 
-  /** The one agency that has a day of its own. */
+  /** The field that selects one agency to have its own deadline. */
   static final String ONE = "one";
 
   static final String UNTIL = "until";
@@ -55,7 +55,7 @@ record AgenciesForm(String review, String step, Submitted said) {
     return wrong;
   }
 
-  /** To ask them all at once. */
+  /** Builds the command that asks all the selected agencies. */
   Command.OnCase ask() {
     Set<String> agencies = new HashSet<>(said.all(AGENCIES));
     Map<String, PersonId> contacts = new HashMap<>();
@@ -72,7 +72,7 @@ record AgenciesForm(String review, String step, Submitted said) {
         days);
   }
 
-  /** To remind one, or all who are missing. */
+  /** Builds the command that reminds the selected agencies, or all that have not answered. */
   Command.OnCase remind(Set<String> missing) {
     return new Command.RemindAgencies(
         review, step, said.is("everybody", "yes") ? missing : new HashSet<>(said.all(AGENCIES)));

@@ -19,12 +19,12 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Addresses;
 
 /**
- * The page on which the business unit asks agencies and sees who has answered.
+ * View model of the page on which the business unit asks agencies and tracks their answers.
  *
- * @param steps what agencies owe in this review; the first is what is asked for now
- * @param agencies those that are not asked yet
- * @param owing those that may be given a day of their own
- * @param runs whether whoever looks asks and reminds them; everybody else sees how it stands
+ * @param steps the steps that agencies answer in this review; the first is the current one
+ * @param agencies the agencies not yet asked
+ * @param owing the agencies that can be given their own deadline
+ * @param runs whether the user may ask and remind; other users only see the status
  */
 public record AgenciesPage(
     String caseTitle,
@@ -41,9 +41,9 @@ public record AgenciesPage(
     ErrorSummary wrong) {
 
   /**
-   * One that may be asked.
+   * An agency that can be asked.
    *
-   * @param people who may be its contact
+   * @param people the candidates for its contact
    */
   public record Agency(String value, String label, boolean picked, List<Pick> people) {}
 
@@ -93,7 +93,7 @@ public record AgenciesPage(
     return step.rows().stream().anyMatch(row -> row.agency().equals(agency) && !row.missing());
   }
 
-  /** Of whom the case says already that it has to do with them: who referred, who was asked. */
+  /** Returns the agencies already linked to the case: the referrer and those asked before. */
   private static Set<String> known(CaseView view, ReviewStanding review) {
     return Stream.concat(
             Stream.of(review.agency()),

@@ -22,10 +22,10 @@ import org.candour.web.shared.Badge;
 import org.candour.wording.FrameworkNames;
 
 /**
- * What agencies owe in one step, and who of them has answered.
+ * A step that agencies answer, with each agency's status.
  *
- * @param by by when, in words
- * @param asks what they are asked
+ * @param by the deadline, formatted
+ * @param asks the questions
  */
 public record AskedStep(
     String step, String name, String says, String by, List<String> asks, List<Row> rows) {
@@ -33,21 +33,19 @@ public record AskedStep(
   /**
    * One agency.
    *
-   * @param contact who answers for it in the case
-   * @param told when it was last told or reminded, in words
+   * @param contact its contact in the case
+   * @param told when it was last emailed or reminded, as text
    * @param missing whether it can be reminded
    */
   public record Row(
       String agency, String name, String contact, Badge answer, String told, boolean missing) {}
 
-  /** Whether somebody can be reminded. */
+  /** Whether any agency can be reminded. */
   public boolean missing() {
     return rows.stream().anyMatch(Row::missing);
   }
 
-  /**
-   * Those steps of a review that agencies answer, the first that is asked now before the others.
-   */
+  /** Returns the review's steps that agencies answer, open ones first. */
   static List<AskedStep> of(
       CaseView view,
       ReviewStanding review,
@@ -72,7 +70,7 @@ public record AskedStep(
         .toList();
   }
 
-  /** The policy's day, whatever one agency has for itself. */
+  /** Returns the policy's deadline, ignoring any agency's own extension. */
   private static String by(StepStanding step) {
     return step.due().stream()
         .flatMap(due -> due.extendedFrom().or(due::day).stream())

@@ -23,8 +23,8 @@ import org.candour.form.Part;
 import org.candour.time.On;
 
 /**
- * Entries that were read from a file and wait in the page for somebody to say that they are right:
- * nothing is saved of them before. They come back as text, and are judged as any other answer.
+ * Encodes imported chronology entries into a hidden field, so that nothing is saved until the user
+ * confirms them. They come back as untrusted text and are validated like any other answer.
  */
 final class CarriedEntries {
   private static final int MOST = 48 << 20;
@@ -62,9 +62,9 @@ final class CarriedEntries {
   }
 
   /**
-   * As they were written.
+   * Decodes the entries.
    *
-   * @throws BadRequestException for what no page of ours has given
+   * @throws BadRequestException if the value is malformed or too large
    */
   static List<Map<String, Value>> read(Field field, String written) {
     try (GZIPInputStream zip =

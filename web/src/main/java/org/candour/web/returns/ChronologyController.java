@@ -42,14 +42,14 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The chronology of a return: added to, changed and taken out of entry by entry. */
+/** Adds, edits and removes the entries of a return's chronology. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology")
 @Controller
 @RequestScoped
 public class ChronologyController {
   private static final int REFUSED = 422;
 
-  /** What was read from a spreadsheet comes back as one field. */
+  /** The body size limit, which allows for a whole imported spreadsheet in one field. */
   private static final int WHOLE = 8 * 1024 * 1024;
 
   private static final int TRIES = 4;
@@ -84,7 +84,7 @@ public class ChronologyController {
         .orElseGet(() -> Pages.goTo(ReturnPage.address(view)));
   }
 
-  /** One entry, by its place, to be changed. */
+  /** Shows the form for editing the entry at a position. */
   @GET
   @Path("{place: \\d{1,4}}")
   public Response entry(@PathParam("place") int place, @Context SecurityContext security) {
@@ -104,7 +104,10 @@ public class ChronologyController {
     return its.field().parts().stream().map(Part::field).toList();
   }
 
-  /** {@code do} says what: add, change, take out, none, or take what was read from a file. */
+  /**
+   * Adds, edits or removes an entry, answers "none" or accepts imported entries, according to the
+   * {@code do} field.
+   */
   @POST
   @AtMost(WHOLE)
   public Response write(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -173,7 +176,10 @@ public class ChronologyController {
     return left;
   }
 
-  /** What a colleague wrote meanwhile stays: the change is made to the entries as they are now. */
+  /**
+   * Applies the change to the current entries, retrying on a write conflict, so that a colleague's
+   * concurrent edits are kept.
+   */
   private Response carryOut(
       Who who, Submitted said, Function<ChronologyRows, Command.OnReturn> change) {
     Outcome<ReturnAt> outcome = new Outcome.NotFound<>("chronology");

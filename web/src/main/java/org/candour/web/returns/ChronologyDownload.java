@@ -23,7 +23,8 @@ import org.candour.web.shared.Pages;
 import org.candour.web.sheet.Template;
 
 /**
- * The columns of a chronology as a workbook, with the entries there are. No page, so no controller.
+ * Downloads a chronology as a workbook with its columns and current entries. It renders no page, so
+ * it is not an MVC controller.
  */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/workbook")

@@ -18,10 +18,10 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Pager;
 
 /**
- * The page on which an agency writes its chronology, entry by entry.
+ * View model of the page on which an agency writes its chronology.
  *
- * @param was the mark of the entry that is changed; empty where one is added
- * @param none what it is called when there is none; empty where that is no answer
+ * @param was the fingerprint of the entry being edited; empty when adding
+ * @param none the label for answering that there are no entries; empty if that is not allowed
  */
 public record ChronologyPage(
     String caseTitle,
@@ -39,13 +39,13 @@ public record ChronologyPage(
     String none,
     String key,
     ErrorSummary wrong) {
-  /** Below the page of the return. */
+  /** The path below the return's page. */
   static final String BELOW = "/chronology";
 
   static final String ENTRY = "entry-";
   private static final int SIZE = 50;
 
-  /** An entry, with where it is changed. */
+  /** An entry and the URL for editing it. */
   public record Row(int number, List<String> cells, String href) {}
 
   static ChronologyPage of(
@@ -80,7 +80,7 @@ public record ChronologyPage(
     return new Lists.Page<>(rows, page, SIZE, all.size());
   }
 
-  /** An entry in the columns of its question. */
+  /** Formats an entry as cells, in the order of the question's columns. */
   public static List<String> cells(Field field, Map<String, Value> entry) {
     return field.parts().stream()
         .map(Part::field)

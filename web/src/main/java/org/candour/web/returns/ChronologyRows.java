@@ -14,14 +14,14 @@ import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.proof.Octets;
 
-/** The chronology of a return, as far as it is written. Several may write it at once. */
+/** The chronology of a draft return, which several users may edit concurrently. */
 record ChronologyRows(ReturnView view, Ask ask) {
-  /** The hidden field that says which state of it a page showed. */
+  /** The hidden field that holds the version that a page showed. */
   static final String SEEN = "chronology";
 
   private static final int MARK = 16;
 
-  /** That of a return; empty where none is asked for. */
+  /** Returns a return's chronology, or empty if none is asked for. */
   static Optional<ChronologyRows> of(ReturnView view) {
     return view.asks().stream()
         .filter(ask -> ask.field().kind() == FieldKind.CHRONOLOGY)
@@ -50,22 +50,22 @@ record ChronologyRows(ReturnView view, Ask ask) {
         .orElse(List.of());
   }
 
-  /** How much of it there is. */
+  /** Summarises how much has been entered. */
   String says() {
     return value().map(its -> field().words(its) + ".").orElse("Nothing is written yet.");
   }
 
-  /** What an entry is known by, wherever it stands by the time that somebody changes it. */
+  /** Returns a hash that identifies an entry even if its position changes. */
   static String mark(Map<String, Value> entry) {
     return Octets.utf8(new Value.Rows(List.of(entry)).toString()).sha256().hex().substring(0, MARK);
   }
 
-  /** The entry with this mark. */
+  /** Finds the entry with the given fingerprint. */
   Optional<Map<String, Value>> marked(String mark) {
     return entries().stream().filter(entry -> mark(entry).equals(mark)).findFirst();
   }
 
-  /** To save it with the entries changed so, by when they happened. */
+  /** Builds the command that saves the changed entries in date order. */
   Command.OnReturn save(UnaryOperator<List<Map<String, Value>>> change) {
     List<Map<String, Value>> changed = change.apply(new ArrayList<>(entries()));
     return save(changed.isEmpty() ? new Value.Text("") : Chronology.inOrder(changed));

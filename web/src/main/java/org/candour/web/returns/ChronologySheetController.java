@@ -31,7 +31,10 @@ import org.candour.web.sheet.UnreadableList;
 import org.candour.web.upload.ChosenFile;
 import org.candour.web.upload.TakesFile;
 
-/** A chronology from a spreadsheet: what was read is shown, and counts once somebody says so. */
+/**
+ * Imports a chronology from a spreadsheet. The parsed entries are previewed, and saved only once
+ * the user confirms.
+ */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/sheet")
 @Controller

@@ -10,15 +10,15 @@ import org.candour.web.form.FieldError;
 import org.candour.web.sheet.ReadChronology;
 
 /**
- * Choosing a file with a chronology, and looking at what was read from it.
+ * View model of the chronology upload and its preview.
  *
- * @param file what the file that was read is called; empty before one is
- * @param found how many entries were read, from when to when
- * @param rows the first of them
- * @param there how many entries there are already, in words; empty for none
- * @param read all that was read, to be sent back; empty where something in it is wrong
- * @param cells what is wrong in which cell
- * @param more how many more cells are wrong
+ * @param file the name of the parsed file; empty before an upload
+ * @param found the number of entries and their date range
+ * @param rows the first entries
+ * @param there a summary of the existing entries; empty if there are none
+ * @param read all parsed entries, encoded for resubmission; empty if there are errors
+ * @param cells the errors by cell
+ * @param more the number of further cells with errors
  */
 public record ChronologySheetPage(
     ReturnView view,

@@ -6,12 +6,12 @@ import org.candour.time.Civil;
 import org.candour.web.form.Question.Pick;
 
 /**
- * Who has to agree to a return before it is sent.
+ * The manager approval that a return may need before it is sent.
  *
- * @param state {@code none} where nobody has to, {@code ask} while whoever looks can ask somebody,
- *     {@code agree} where they are asked themselves
- * @param says how it stands
- * @param words what came back with it
+ * @param state {@code none} if no approval is needed, {@code ask} if the user can request it, or
+ *     {@code agree} if the user is the approver
+ * @param says the status, as text
+ * @param words the manager's comment if it was handed back
  */
 public record ManagersWord(String state, String says, String words, List<Pick> managers) {
   public ManagersWord {

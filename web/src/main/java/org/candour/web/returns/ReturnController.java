@@ -40,7 +40,10 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** Answering as an agency: saved by several people, sent, taken back. */
+/**
+ * The page of an agency's return, which several users can save as a draft, and which can then be
+ * sent or withdrawn.
+ */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return")
 @Controller
 @RequestScoped
@@ -65,8 +68,8 @@ public class ReturnController {
   String step = "";
 
   /**
-   * Leads to the return of the agency for which whoever asks answers, and everybody else to the
-   * case: mails lead here.
+   * Redirects to the return of the caller's agency, or to the case if they represent none. Emails
+   * link here.
    */
   @GET
   public Response theirs(@Context SecurityContext security) {
@@ -97,7 +100,10 @@ public class ReturnController {
     return show(200, who, open(who, agency), Submitted.nothing(), List.of(), done);
   }
 
-  /** {@code do} says what: save, and perhaps go on to files or chronology; send; take back. */
+  /**
+   * Saves, sends or withdraws the return, handles its approval, or continues to the files or
+   * chronology, according to the {@code do} field.
+   */
   @POST
   @Path("{agency}")
   @AtMost(SentForm.NARRATIVES)
@@ -143,7 +149,7 @@ public class ReturnController {
         .orElseGet(() -> Pages.goTo(ReturnPage.address(filled.view()), Done.RETURN_SAVED));
   }
 
-  /** What is written in the form is saved before another page of it is opened. */
+  /** Saves the form, then redirects to another page of the return. */
   private Response saveAnd(Who who, ReturnForm filled, String address) {
     Response saved = save(who, filled);
     return saved.getStatus() == Response.Status.SEE_OTHER.getStatusCode()
@@ -151,7 +157,7 @@ public class ReturnController {
         : saved;
   }
 
-  /** What is written in the form is saved, and then somebody is asked to agree to all of it. */
+  /** Saves the form, then asks a manager to approve the whole return. */
   private Response ask(Who who, ReturnForm filled) {
     if (filled.option().isEmpty() && !filled.options().isEmpty()) {
       FieldError choose = FieldError.input(ReturnForm.OPTION, "Choose how your agency answers");

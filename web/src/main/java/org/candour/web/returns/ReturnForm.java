@@ -20,13 +20,16 @@ import org.candour.web.form.Revision;
 import org.candour.web.form.Shown;
 import org.candour.web.form.Submitted;
 
-/** The return of an agency as a form: what is saved stands in it, and only changes are written. */
+/**
+ * The form of an agency's return. It is prefilled with the saved draft, and only changes are
+ * written.
+ */
 record ReturnForm(ReturnView view, Submitted said) {
   static final String OPTION = "option";
   static final String MANAGER = "manager";
   static final String REASON = "reason";
 
-  /** Those that stand in the form; a chronology has pages of its own. */
+  /** Returns the fields of this form. A chronology has its own pages. */
   List<Field> fields() {
     return view.asks().stream()
         .map(Ask::field)
@@ -38,17 +41,20 @@ record ReturnForm(ReturnView view, Submitted said) {
     return new Revision(FormAnswers.ANSWER, fields(), view.answers(), said);
   }
 
-  /** The answers that are sent with this form; the others say it all by themselves. */
+  /**
+   * Returns the options that are sent with the form's answers. The others are complete in
+   * themselves.
+   */
   List<Option> options() {
     return view.duty().answers().stream().filter(o -> !atOnce(o)).toList();
   }
 
-  /** Whether this answer is one press: it says it all, and nobody has to agree first. */
+  /** Whether the option is sent with one click: it needs no further answers and no approval. */
   boolean atOnce(Option answer) {
     return !view.duty().agreedFirst() && view.duty().saysItAll(answer.id());
   }
 
-  /** The one that is sent: what was chosen, or the only one there is. */
+  /** Returns the option to send: the selected one, or the only one. */
   Optional<String> option() {
     return options().size() == 1
         ? Optional.of(options().get(0).id())
@@ -65,7 +71,7 @@ record ReturnForm(ReturnView view, Submitted said) {
             .findFirst();
   }
 
-  /** What a colleague changed in the same place while this form was open. */
+  /** Returns an error for each field that a colleague changed while this form was open. */
   List<FieldError> overtaken() {
     return revision()
         .overtaken(
@@ -86,7 +92,7 @@ record ReturnForm(ReturnView view, Submitted said) {
     return wrong;
   }
 
-  /** Nobody sends for their agency what they have not seen. */
+  /** Whether the user has seen the current draft, which is required before sending it. */
   boolean seenAll() {
     String chronology = said.text(ChronologyRows.SEEN);
     boolean there = chronology.isEmpty() || chronology.equals(ChronologyRows.seen(view));
@@ -94,7 +100,7 @@ record ReturnForm(ReturnView view, Submitted said) {
         && Shown.in(said).map(then -> then.equals(Shown.of(fields(), view.answers()))).orElse(true);
   }
 
-  /** What was changed; an answer that was taken out is a text that says nothing. */
+  /** Returns the changed answers. A cleared answer is represented by empty text. */
   private Map<String, Value> changes() {
     Map<String, Value> changes = new HashMap<>(revision().changes());
     revision().cleared().stream()
@@ -103,7 +109,7 @@ record ReturnForm(ReturnView view, Submitted said) {
     return changes;
   }
 
-  /** To save what was changed; empty where nothing was. */
+  /** Builds the command that saves the changes, or returns empty if there are none. */
   Optional<Command.OnReturn> save() {
     Map<String, Value> changes = changes();
     return changes.isEmpty()
@@ -113,14 +119,14 @@ record ReturnForm(ReturnView view, Submitted said) {
                 view.at().review(), view.at().step(), view.at().agency(), changes, view.seen()));
   }
 
-  /** To send all of it. */
+  /** Builds the command that sends the whole return. */
   Command.OnReturn send() {
     return answer(option(), toSend());
   }
 
   /**
-   * Whether it would say that there is something to tell, and tell nothing. Where an answer is
-   * compulsory, that question says so itself.
+   * Whether the return claims to have information but contains none. A compulsory question reports
+   * its own error instead.
    */
   boolean tellsNothing() {
     return options().size() == 1
@@ -135,7 +141,7 @@ record ReturnForm(ReturnView view, Submitted said) {
         || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
   }
 
-  /** Only what belongs to the chosen answer goes. */
+  /** Returns the answers that apply to the selected option. */
   private Map<String, Value> toSend() {
     Map<String, Value> all = new HashMap<>(view.answers());
     all.putAll(changes());
@@ -153,7 +159,7 @@ record ReturnForm(ReturnView view, Submitted said) {
     return all;
   }
 
-  /** To ask a colleague to agree, once what was changed is saved. */
+  /** Builds the command that requests a manager's approval, for use once the changes are saved. */
   Optional<Command.OnReturn> ask() {
     return said.person(MANAGER)
         .map(
@@ -167,19 +173,19 @@ record ReturnForm(ReturnView view, Submitted said) {
                     view.seen()));
   }
 
-  /** To hand it back to whoever wrote it. */
+  /** Builds the command that hands the return back to its author. */
   Command.OnReturn handBack() {
     return new Command.HandBackReturn(
         view.at().review(), view.at().step(), view.at().agency(), said.text(REASON));
   }
 
-  /** To give an answer that says it all. */
+  /** Builds the command that sends an option with the given answers. */
   Command.OnReturn answer(Optional<String> option, Map<String, Value> answers) {
     return new Command.SendReturn(
         view.at().review(), view.at().step(), view.at().agency(), option, answers, view.seen());
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(

@@ -74,25 +74,25 @@ public record ReturnPage(
     ErrorSummary wrong) {
 
   /**
-   * Questions that belong together.
+   * A group of questions.
    *
-   * @param heading for which answer they are; empty where they are for every one
+   * @param heading the option that they apply to; empty if they apply to all
    */
   public record Section(String heading, List<Question> questions) {}
 
   /**
-   * A chronology that is asked for.
+   * A requested chronology.
    *
-   * @param heading for which answer it is; empty where it is for every one
-   * @param says how much of it is written
+   * @param heading the option that it applies to; empty if it applies to all
+   * @param says how much has been entered
    */
   public record ChronologyLine(
       String heading, String label, String hint, String says, String error) {}
 
   /**
-   * A file of theirs.
+   * An attachment.
    *
-   * @param takeOut where whoever attached it withdraws it; empty for others
+   * @param takeOut the URL at which its uploader can withdraw it; empty for other users
    */
   public record FileLine(String name, String href, String by, String takeOut) {}
 
@@ -154,14 +154,14 @@ public record ReturnPage(
     return own ? address + "/history/" + file.place() + "/correct?field=withdrawn" : "";
   }
 
-  /** Where an agency answers. */
+  /** Returns the URL of an agency's return. */
   static String address(ReturnView view) {
     return CaseHead.steps(
             CaseHead.address(view.inCase().caller(), view.at().reference()), view.at().review())
         + Addresses.of(view.at().step(), "return", view.at().agency());
   }
 
-  /** Where files are attached to it. */
+  /** Returns the URL for attaching files to the return. */
   static String files(ReturnView view) {
     ReturnAt at = view.at();
     return CaseHead.address(view.inCase().caller(), at.reference())
@@ -203,7 +203,7 @@ public record ReturnPage(
             .orElse("");
   }
 
-  /** What is asked for every answer comes first. */
+  /** Groups the questions by option, starting with those that apply to all options. */
   private static List<Section> sections(ReturnForm form, List<FieldError> wrong) {
     Submitted shown = form.revision().shownAgain();
     Map<Set<String>, List<Question>> by = new LinkedHashMap<>();

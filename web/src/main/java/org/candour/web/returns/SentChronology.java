@@ -10,11 +10,12 @@ import org.candour.form.FieldKind;
 import org.candour.journal.Entry;
 import org.candour.wording.CorrectedEntry;
 
-/** The chronology that was given with an entry of a case, as it stands now. */
+/** The chronology submitted with a case entry, with any corrections applied. */
 record SentChronology(CaseView view, Entry entry, Field field, Value value) {
 
   /**
-   * That of the entry at a place, as far as whoever looks may see it; empty where there is none.
+   * Returns the chronology of the entry with the given sequence number, or empty if there is none
+   * that the user may see.
    */
   static Optional<SentChronology> at(CaseView view, long place) {
     return view.history().stream()

@@ -22,7 +22,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pager;
 import org.candour.web.shared.Pages;
 
-/** The chronology that was given with an entry, for everybody who may read that entry. */
+/** Shows the chronology submitted with an entry, to any user who may read that entry. */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")
 @Controller
 @RequestScoped
@@ -32,7 +32,7 @@ public class SentChronologyController {
   @Inject PageCallers callers;
   @Inject Pages pages;
 
-  /** The page, with the heads of its columns and some of its entries. */
+  /** View model of one page of the chronology. */
   public record SentPage(
       CaseHead head,
       String label,

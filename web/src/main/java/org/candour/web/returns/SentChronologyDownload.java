@@ -15,7 +15,10 @@ import org.candour.web.cases.CaseHead;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The chronology that was given with an entry, as a workbook. No page, so no controller. */
+/**
+ * Downloads the chronology submitted with an entry as a workbook. It renders no page, so it is not
+ * an MVC controller.
+ */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology/workbook")
 @RequestScoped
 public class SentChronologyDownload {

@@ -1,4 +1,4 @@
-/** Asking agencies what they know, and their answers. */
+/** Pages for asking agencies what they know, and for writing their returns. */
 @NullMarked
 package org.candour.web.returns;
 

@@ -5,13 +5,15 @@ import org.candour.operating.sandbox.SandboxState;
 import org.candour.tenancy.PersonId;
 import org.candour.web.shared.Addresses;
 
-/** A sandbox seen from within: its clock, and whom somebody may play. */
+/**
+ * View model of the controls inside a sandbox: its clock, and the people whom the user can act as.
+ */
 public record InsidePage(String here, String work, String out, boolean plays, List<Part> people) {
   public InsidePage {
     people = List.copyOf(people);
   }
 
-  /** One of its people. */
+  /** A person whom the user can act as. */
   public record Part(String id, String name, boolean mine) {}
 
   static InsidePage of(SandboxState state, String base) {

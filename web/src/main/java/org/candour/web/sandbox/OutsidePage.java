@@ -11,14 +11,14 @@ import org.candour.web.form.FieldError;
 import org.candour.web.shared.Addresses;
 
 /**
- * A sandbox seen from its partnership.
+ * View model of the page on which a partnership manages its sandbox.
  *
- * @param work where the newest one begins; empty where there is none
- * @param goesBy the text that it goes by, in words
- * @param changed whether that is a draft which was saved again since
- * @param draft the id of the draft that is being written; empty where there is none
- * @param checks where it is said what is wrong with that draft
- * @param begins whether whoever looks may open and close one
+ * @param work the URL of the newest sandbox's work list; empty if there is none
+ * @param goesBy the policy text that it uses, described
+ * @param changed whether that is a draft that has been saved again since
+ * @param draft the id of the open draft; empty if there is none
+ * @param checks the URL of that draft's checks page
+ * @param begins whether the user may open and close a sandbox
  */
 public record OutsidePage(
     String here,

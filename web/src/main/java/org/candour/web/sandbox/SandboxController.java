@@ -37,8 +37,8 @@ import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sandbox of a partnership: from outside to open it and to go there, from inside to put its
- * clock forward and to play somebody else.
+ * Manages a partnership's sandbox. From the partnership it opens, enters or closes one; inside, it
+ * advances the clock and switches persona.
  */
 @Path("p/{partnership}/sandbox")
 @Controller
@@ -104,7 +104,7 @@ public class SandboxController {
     return Pages.goTo(work(sandbox));
   }
 
-  /** Opens one by the policy in force or by a draft, or closes it. */
+  /** Opens a sandbox with the policy in force or a draft, or closes it. */
   private Response fromOutside(Caller caller, Submitted said) {
     if (said.text("go").equals("close")) {
       String url = Addresses.of("p", partnership, "sandbox");

@@ -23,13 +23,13 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
 /**
- * Within a sandbox somebody is whom they play there, for every page alike. Whoever holds nothing in
- * the partnership that tries things stays who they are, and so finds nothing.
+ * Within a sandbox, replaces the security context with the user's chosen persona on every page. A
+ * user with no role in the owning partnership keeps their own identity, and so has no access.
  */
 @Provider
 @Priority(Priorities.AUTHORIZATION)
 public class SandboxParts implements ContainerRequestFilter {
-  /** The name under which a request knows who is really there. */
+  /** The request attribute that holds the real user. */
   static final String PERSON = "org.candour.sandbox.person";
 
   @Inject Sandboxing sandboxing;

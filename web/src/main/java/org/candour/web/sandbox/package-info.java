@@ -1,5 +1,6 @@
 /**
- * The place where a partnership tries its policy. Imports shared and the operating of the service.
+ * Pages for the sandbox in which a partnership tries out its policy. Depends on the shared web
+ * helpers and the tenant administration services.
  */
 @NullMarked
 package org.candour.web.sandbox;

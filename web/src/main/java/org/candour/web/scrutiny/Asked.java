@@ -8,14 +8,14 @@ import org.candour.casework.command.Period;
 import org.candour.web.shared.Link;
 
 /**
- * Which referrals are asked for: those of a calendar year, or of the twelve months up to today.
+ * The selected reporting period for referrals: a calendar year, or the twelve months up to today.
  *
- * @param code as it stands in the address: a year, or nothing
+ * @param code its URL form: a year, or empty
  */
 record Asked(String code, Period period, String words) {
   private static final int YEARS = 6;
 
-  /** What is not one of the years on offer is as if nothing had been asked. */
+  /** Parses the year, falling back to the last twelve months if it is not one of those offered. */
   static Asked of(String year, LocalDate today) {
     return years(today)
         .filter(y -> year.equals(Integer.toString(y)))
@@ -33,7 +33,7 @@ record Asked(String code, Period period, String words) {
     return new Asked(Integer.toString(year), period, Integer.toString(year));
   }
 
-  /** A link for each period on offer. */
+  /** Returns a link for each period offered. */
   List<Link> links(String address, LocalDate today) {
     List<Link> links = new ArrayList<>();
     links.add(new Link("Last 12 months", address, code.isEmpty()));
@@ -43,7 +43,7 @@ record Asked(String code, Period period, String words) {
     return links;
   }
 
-  /** The address with this period and one thing more. */
+  /** Returns the URL with this period and one more query parameter. */
   String with(String address, String name, String value) {
     return address + "?" + (code.isEmpty() ? "" : "received=" + code + "&") + name + "=" + value;
   }

@@ -16,19 +16,18 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 
 /**
- * Partnerships side by side, one kind of review after another.
+ * View model of the comparison of partnerships, by kind of review.
  *
- * @param period in words, as it goes on after "received in"
+ * @param period the period, worded to follow "received in"
  */
 public record ComparedPage(
     String period, List<Link> periods, List<String> concerns, List<Kind> kinds) {
-  /** One kind of review. */
   public record Kind(String id, String name, List<Row> rows) {}
 
   /**
    * One partnership.
    *
-   * @param few whether nothing is shown but that there are so few reviews
+   * @param few whether its figures are suppressed because it has too few reviews
    */
   public record Row(
       String name,

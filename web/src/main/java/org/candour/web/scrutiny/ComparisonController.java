@@ -23,7 +23,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Partnerships side by side. */
+/** Compares partnerships side by side. */
 @Path("scrutiny")
 @Controller
 @RequestScoped
@@ -34,7 +34,10 @@ public class ComparisonController {
   @Inject Pages pages;
   @Inject Now now;
 
-  /** Only for somebody whom a partnership has appointed to scrutinise. */
+  /**
+   * Shows the comparison. Responds with 404 unless a partnership has appointed the user as a
+   * scrutineer.
+   */
   @GET
   @Paced(Pace.COMPARISON)
   public Response compare(

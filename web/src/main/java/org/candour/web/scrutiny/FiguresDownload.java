@@ -20,7 +20,10 @@ import org.candour.time.Civil;
 import org.candour.web.shared.Now;
 import org.candour.web.shared.PageCallers;
 
-/** The figures of a year in one partnership as a spreadsheet. No page, so no controller. */
+/**
+ * Downloads a partnership's figures for a year as a spreadsheet. It renders no page, so it is not
+ * an MVC controller.
+ */
 @Path("p/{partnership}/spreadsheets/figures")
 @RequestScoped
 public class FiguresDownload {
@@ -28,7 +31,7 @@ public class FiguresDownload {
   @Inject PageCallers callers;
   @Inject Now now;
 
-  /** For who scrutinises or runs it. */
+  /** Returns the spreadsheet to the scrutineer or the business unit. */
   @GET
   @Paced(Pace.COMPARISON)
   public Response figures(

@@ -13,13 +13,16 @@ import org.candour.rule.Reason;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
-/** A note of a scrutineer, or the answer to a challenge: an answer names the entry it answers. */
+/**
+ * The form for a scrutineer's note or an answer to a challenge. An answer names the entry that it
+ * responds to.
+ */
 record NoteForm(Submitted said) {
   static final String NOTE = "note";
   private static final String PLACE = "place";
   private static final int DIGITS = 9;
 
-  /** The field of the text: each challenge has one of its own. */
+  /** Returns the name of the text field. Each challenge has its own. */
   static String text(String place) {
     return place.isEmpty() ? "text" : "text-" + place;
   }
@@ -66,7 +69,7 @@ record NoteForm(Submitted said) {
         reason, reason.field().filter("text"::equals).isPresent() ? control() : "");
   }
 
-  /** Only when nothing is wrong. */
+  /** Builds the command. Call only if the form is valid. */
   Command.OnCase command() {
     String text = said.text(control());
     return place().isEmpty()

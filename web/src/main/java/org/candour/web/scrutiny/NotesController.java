@@ -28,7 +28,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** What a scrutineer has said of a case, and what the partnership answered. */
+/** Shows and records a scrutineer's notes on a case and the partnership's answers. */
 @Path("p/{partnership}/cases/{reference}/scrutiny")
 @Controller
 @RequestScoped

@@ -22,9 +22,9 @@ import org.candour.web.meetings.ChallengeView;
 import org.candour.wording.CorrectedEntry;
 
 /**
- * What a scrutineer has said of a case.
+ * View model of a scrutineer's notes on a case.
  *
- * @param writes whether whoever looks may add a note
+ * @param writes whether the user may add a note
  */
 public record NotesPage(
     CaseHead head,
@@ -41,7 +41,7 @@ public record NotesPage(
   /**
    * One note.
    *
-   * @param field the field for its answer; empty: whoever looks may not answer it
+   * @param field the name of its answer field; empty if the user may not answer it
    */
   public record NoteView(
       long place,
@@ -56,7 +56,7 @@ public record NotesPage(
       String draft,
       String error) {}
 
-  /** What the partnership answered. */
+  /** The partnership's answer to a challenge. */
   public record AnswerView(String by, String when, String text) {}
 
   static NotesPage of(CaseView view, Caller caller, Submitted said, List<FieldError> wrong) {

@@ -25,7 +25,7 @@ import org.candour.web.shared.Now;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The reviews behind the figures of one partnership. */
+/** Lists the reviews behind a partnership's figures. */
 @Path("p/{partnership}/scrutiny")
 @Controller
 @RequestScoped
@@ -35,7 +35,7 @@ public class ReviewsController {
   @Inject Pages pages;
   @Inject Now now;
 
-  /** For who scrutinises or runs it. */
+  /** Shows the list to the scrutineer or the business unit. */
   @GET
   @Paced(Pace.COMPARISON)
   public Response reviews(

@@ -13,13 +13,12 @@ import org.candour.time.Civil;
 import org.candour.web.shared.Link;
 
 /**
- * The reviews of one partnership behind the figures, one by one.
+ * View model of the reviews behind a partnership's figures.
  *
- * @param concerns each with a link to the reviews it is found in; without an address where it is in
- *     none
- * @param period in words, as it goes on after "received in"
- * @param shown what the list is narrowed to, in words; empty: nothing
- * @param sheet where the same is had as a spreadsheet
+ * @param concerns a link for each concern to the reviews that have it; it has no URL if none does
+ * @param period the period, worded to follow "received in"
+ * @param shown the label of the active filter; empty if there is none
+ * @param sheet the URL of the spreadsheet download
  */
 public record ReviewsPage(
     List<Link> tabs,
@@ -29,7 +28,6 @@ public record ReviewsPage(
     String shown,
     List<Row> rows,
     String sheet) {
-  /** One review. */
   public record Row(
       String reference,
       String href,

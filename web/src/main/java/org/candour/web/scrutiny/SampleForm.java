@@ -19,9 +19,9 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.form.Submitted;
 
 /**
- * What a scrutineer asks of a sample.
+ * The form on which a scrutineer specifies a sample.
  *
- * @param begun whether nobody has sent it yet, so that it offers something
+ * @param begun whether it has not been submitted yet, so that it shows defaults
  */
 record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun) {
   static final String FROM = "from";
@@ -54,12 +54,12 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
     return begun ? Integer.toString(USUAL) : said.text(SIZE);
   }
 
-  /** A number that nobody chose, unless they typed one. */
+  /** Returns the submitted seed, or a random one for a new form. */
   String seed() {
     return begun ? Integer.toString(LOWEST + CHANCE.nextInt(LOWEST * 9)) : said.text(SEED);
   }
 
-  /** The kinds of review that the partnership carries out now, and any. */
+  /** Returns the partnership's current kinds of review, plus "any". */
   List<Pick> kinds() {
     List<Pick> kinds = new ArrayList<>();
     kinds.add(new Pick("", "Any kind of review", said.text(CONCEPT).isEmpty()));
@@ -119,13 +119,13 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
         : 0;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     return FieldError.of(
         reason, reason.field().filter(List.of(FROM, TO, CONCEPT, SIZE, SEED)::contains).orElse(""));
   }
 
-  /** Only when nothing is wrong. */
+  /** Builds the command. Call only if the form is valid. */
   Command.DrawSample command() {
     return new Command.DrawSample(
         new SamplingFrame(

@@ -12,16 +12,16 @@ import org.candour.time.Civil;
 import org.candour.web.form.Line;
 
 /**
- * One sample.
+ * View model of one sample.
  *
- * @param method how it was drawn, in a sentence that can be checked by hand
- * @param withheld that figures of it are not shown to whoever looks; empty when they are
- * @param same whether drawing it again gives the same cases
- * @param repeated what drawing it again finds; nothing where it is not shown
- * @param checked where its cases come when it is drawn by hand
- * @param populationOf how many cases the hash is over, in words
- * @param populationHash empty where it is not shown
- * @param history its entry in the partnership's journal
+ * @param method how it was drawn, described so that it can be verified manually
+ * @param withheld a note that some figures are hidden from the user; empty if none are
+ * @param same whether redrawing it gives the same cases
+ * @param repeated the result of redrawing it; empty if hidden
+ * @param checked text that introduces the order that a manual check should give
+ * @param populationOf the number of cases that the hash covers, as text
+ * @param populationHash empty if hidden
+ * @param history the URL of its entry in the partnership's journal
  */
 public record SamplePage(
     String title,
@@ -40,8 +40,8 @@ public record SamplePage(
   /**
    * One case.
    *
-   * @param number by which it was drawn
-   * @param notes how many notes there are, or what to do
+   * @param number the hash by which it was drawn
+   * @param notes the number of scrutiny notes, as text
    */
   public record Row(
       String reference,

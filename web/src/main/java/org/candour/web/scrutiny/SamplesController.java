@@ -32,8 +32,8 @@ import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples of a partnership's cases for audits: the scrutineer draws them, the business unit sees
- * them, and for everybody else the pages are not there.
+ * Audit samples of a partnership's cases. The scrutineer draws them, the business unit can view
+ * them, and other users get 404.
  */
 @Path("p/{partnership}/scrutiny/samples")
 @Controller
@@ -68,7 +68,7 @@ public class SamplesController {
         (status, reasons) -> show(status, form, reasons.stream().map(form::wrong).toList()));
   }
 
-  /** One sample, with what drawing it again finds. */
+  /** Shows one sample and the result of redrawing it. */
   @GET
   @Path("{place: \\d{1,9}}")
   @Paced(Pace.COMPARISON)

@@ -14,11 +14,11 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.shared.Link;
 
 /**
- * The samples that were drawn, and the form that draws one.
+ * View model of the samples drawn so far, with the form for drawing one.
  *
- * @param draws whether whoever looks may draw one
- * @param most the most cases in one
- * @param withheld that figures of some are not shown to whoever looks; empty when all are
+ * @param draws whether the user may draw one
+ * @param most the maximum sample size
+ * @param withheld a note that some figures are hidden from the user; empty if none are
  */
 public record SamplesPage(
     List<Link> tabs,
@@ -36,7 +36,6 @@ public record SamplesPage(
     List<Row> rows) {
   static final String NOT_SHOWN = "Not shown to you";
 
-  /** One sample. */
   public record Row(String href, String title, String when, String by, String of, String seed) {}
 
   static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> wrong) {
@@ -67,7 +66,10 @@ public record SamplesPage(
         row.seed());
   }
 
-  /** As many as were drawn, which may be fewer than were asked for, where that is shown. */
+  /**
+   * Returns the title, with the number actually drawn if the user may see it. That may be fewer
+   * than requested.
+   */
   static String title(SampleView.Row row) {
     return "Sample of "
         + row.size()
@@ -75,7 +77,7 @@ public record SamplesPage(
             .orElse("cases");
   }
 
-  /** What it was drawn from, where it is shown with how many there were. */
+  /** Describes the sampling frame, with the population size if the user may see it. */
   static String from(SampleView.Row row) {
     String words = row.frame().words();
     return row.population()
@@ -83,7 +85,7 @@ public record SamplesPage(
         .orElse(ComparedPage.capital(words) + ". How many: " + NOT_SHOWN.toLowerCase(Locale.UK));
   }
 
-  /** Says of what some figures are not shown, and why; nothing when all are. */
+  /** Explains why some figures are hidden; empty if none are. */
   static String withheld(String of, List<SampleView.Row> rows) {
     return rows.stream().allMatch(row -> row.population().isPresent())
         ? ""

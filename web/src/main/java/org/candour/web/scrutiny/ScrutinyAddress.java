@@ -7,7 +7,7 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 
-/** Where the pages about the scrutiny of one partnership are. */
+/** URLs and page layouts of a partnership's scrutiny pages. */
 final class ScrutinyAddress {
   private ScrutinyAddress() {}
 
@@ -35,7 +35,7 @@ final class ScrutinyAddress {
     return Page.of(caller, MenuSection.SCRUTINY, title);
   }
 
-  /** The pages beside each other, with one of them open. */
+  /** Returns the tabs, with the given one active. */
   static List<Link> tabs(Caller caller, String open) {
     return List.of(
         new Link("Reviews", reviews(caller), open.equals(reviews(caller))),

@@ -1,4 +1,7 @@
-/** What a scrutineer compares and finds. Imports shared, form, cases, casework and scrutiny. */
+/**
+ * Pages on which a scrutineer compares reviews, draws samples and records findings. Depends on the
+ * shared web and form helpers, the case pages, and the casework and scrutiny services.
+ */
 @NullMarked
 package org.candour.web.scrutiny;
 

@@ -7,8 +7,8 @@ import java.util.Enumeration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that asks for no language. There is one only, yet the server reads the wish strictly: a
- * header that it cannot read would fail every page and every answer of the interface.
+ * Hides the {@code Accept-Language} header. The service has only one language, but the server
+ * parses the header strictly, so a malformed one would fail every page and REST API response.
  */
 final class AnyLanguage extends HttpServletRequestWrapper {
   private static final String HEADER = "Accept-Language";

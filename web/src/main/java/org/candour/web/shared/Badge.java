@@ -8,14 +8,15 @@ import org.candour.time.At;
 import org.candour.time.Civil;
 
 /**
- * A badge: a shape, words and a colour, so that no one of the three is needed to understand it.
+ * A status badge. It has a shape, text and a colour, so that its meaning never depends on just one
+ * of them.
  *
  * @param look the name of its shape and colour in the style sheet
  */
 public record Badge(Look look, String words) {
   private static final int SOON = 3;
 
-  /** The looks there are. */
+  /** The badge styles. */
   public enum Look {
     OVER,
     RISK,
@@ -23,18 +24,18 @@ public record Badge(Look look, String words) {
     DONE,
     REST;
 
-    /** As in the style sheet. */
+    /** Returns the name used in the style sheet. */
     public String code() {
       return name().toLowerCase(java.util.Locale.ROOT);
     }
   }
 
-  /** For something that is due and not done, counted in days of London. */
+  /** Returns the badge for an open deadline, counted in London days. */
   public static Badge due(Instant dueBefore, Instant now) {
     return open(lastDay(dueBefore), !now.isBefore(dueBefore), Civil.dayOf(now));
   }
 
-  /** For a due of a step. */
+  /** Returns the badge for a step's deadline. */
   public static Badge of(Due due, Instant now) {
     return switch (due.state()) {
       case MET -> new Badge(Look.DONE, due.dueBefore().isPresent() ? "Done in time" : "Done");
@@ -55,12 +56,15 @@ public record Badge(Look look, String words) {
     };
   }
 
-  /** For something on a list: what has passed and is not overdue was only aimed at. */
+  /**
+   * Returns the badge for a list row. A date that has passed without being overdue was only a
+   * target.
+   */
   public static Badge listed(Instant dueBefore, boolean overdue, Instant now) {
     return aimed(!overdue, dueBefore, now);
   }
 
-  /** How late it is, is said in the unit of its limit. */
+  /** Returns the badge for a running deadline, giving any lateness in the unit of its limit. */
   private static Badge running(Due due, Instant dueBefore, Instant now) {
     return due.lateAt(new At(now))
         .map(
@@ -91,7 +95,7 @@ public record Badge(Look look, String words) {
     return days == 1 ? "1 day" : days + " days";
   }
 
-  /** The last day on which a thing due before an instant is in time. */
+  /** Returns the last day that is in time for a deadline given as an exclusive instant. */
   public static LocalDate lastDay(Instant dueBefore) {
     return Civil.lastDay(dueBefore);
   }

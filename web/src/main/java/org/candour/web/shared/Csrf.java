@@ -1,4 +1,4 @@
 package org.candour.web.shared;
 
-/** The hidden field that shows a form to be one of ours. */
+/** The hidden field that holds a form's CSRF token. */
 public record Csrf(String name, String token) {}

@@ -14,10 +14,12 @@ import org.eclipse.krazo.security.CsrfTokenStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the token in a cookie of its own rather than in a session: a referral that took an hour to
- * write is not lost because a session ran out, and any node can take the form. It is sent along
- * with a link from elsewhere (never with a form from there), since people come back that way from
- * the sign-in of their organisation, and pages they had left open must still hold.
+ * Stores the CSRF token in its own cookie instead of the session.
+ *
+ * <p>A referral that took an hour to write therefore survives session expiry, and any node can
+ * accept the form. The cookie is {@code SameSite=Lax}, so it is sent on cross-site links but never
+ * on cross-site form posts: users return from their organisation's sign-in by such a link, and the
+ * pages that they left open must stay valid.
  */
 public final class CsrfCookie implements CsrfTokenStrategy {
   private static final String FRESH = CsrfCookie.class.getName();
@@ -27,13 +29,13 @@ public final class CsrfCookie implements CsrfTokenStrategy {
   private final PublicAddress address;
   private final String name;
 
-  /** For the service at this address. */
+  /** Creates the strategy for the service at the given public URL. */
   public CsrfCookie(PublicAddress address) {
     this.address = address;
     this.name = address.cookieName("candour-form");
   }
 
-  /** For this service. */
+  /** Creates the strategy for the configured public URL. */
   public static CsrfCookie ofThisService() {
     return new CsrfCookie(PublicAddress.ofThisService());
   }
@@ -47,12 +49,12 @@ public final class CsrfCookie implements CsrfTokenStrategy {
         : Optional.of(token(given(request, response)));
   }
 
-  /** Whether a form that came with this token is one of ours, open in the browser that sent it. */
+  /** Whether a submitted token matches the browser's CSRF cookie. */
   public boolean ours(HttpServletRequest request, @Nullable String token) {
     return held(request).filter(h -> h.equals(token)).isPresent();
   }
 
-  /** The token that the forms open in this browser have. */
+  /** Returns the browser's current token, including one issued during this request. */
   Optional<String> held(HttpServletRequest request) {
     Object fresh = request.getAttribute(FRESH);
     Cookie[] cookies = request.getCookies();
@@ -75,8 +77,8 @@ public final class CsrfCookie implements CsrfTokenStrategy {
   }
 
   /**
-   * The whole value of a {@code Set-Cookie} header after which forms that are open in this browser
-   * can no longer be sent: somebody else has signed in.
+   * Returns a {@code Set-Cookie} header value that deletes the token, which invalidates the
+   * browser's open forms when another user signs in.
    */
   public String forgotten() {
     return name + "=" + address.cookieAttributes("Lax") + "; Max-Age=0";

@@ -9,7 +9,7 @@ import jakarta.ws.rs.ext.Provider;
 import org.candour.edge.Rejection;
 import org.candour.edge.RejectionLog;
 
-/** A form that is not known to be ours is refused. */
+/** Maps a failed CSRF check to the "expired form" page, and logs the rejection. */
 @Provider
 @Priority(1)
 public class CsrfRefused implements ExceptionMapper<CsrfValidationException> {

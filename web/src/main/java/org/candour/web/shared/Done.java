@@ -5,7 +5,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the banner of the next page may say was done. The address holds the code only, never words.
+ * The flash messages shown in the banner after a redirect. The URL carries only a code, never the
+ * text.
  */
 public enum Done {
   REFERRED("The referral has been received and the review has begun."),
@@ -95,7 +96,7 @@ public enum Done {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The words for a code from an address; nothing for anything else. */
+  /** Returns the message for a code from a URL, or empty for an unknown code. */
   public static String words(@Nullable String code) {
     return Arrays.stream(values())
         .filter(d -> d.code().equals(code))

@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the server would answer in words of its own, because it happens before a page is reached, is
- * answered as a page. The programming interface has its own.
+ * Replaces the container's default error responses, raised before a controller is reached, with the
+ * service's error pages. The REST API has its own.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class ErrorPageFilter implements Filter {

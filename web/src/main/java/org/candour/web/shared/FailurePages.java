@@ -19,15 +19,18 @@ import org.candour.edge.LoggedFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every failure as a page in plain words. What went wrong inside goes to the log, under the id of
- * the request, which stands on the page.
+ * Maps every exception to a plain-language error page. Internal details go to the log under the
+ * request id, which the page shows.
  */
 @Provider
 public class FailurePages implements ExceptionMapper<Throwable> {
   private static final Logger LOG = Logger.getLogger(FailurePages.class.getName());
   private static final int OUR_FAULT = 500;
 
-  /** Bytes left on the connection would be taken for the next request. */
+  /**
+   * This status closes the connection, because unread body bytes would be parsed as the next
+   * request.
+   */
   private static final int TOO_LARGE = 413;
 
   private static final int NOT_THERE = 404;
@@ -66,7 +69,9 @@ public class FailurePages implements ExceptionMapper<Throwable> {
     return false;
   }
 
-  /** Redirections stay as they are; the sign-in filter sees to 401. */
+  /**
+   * Maps a client error to its page. Redirects pass through, and the sign-in filter handles 401.
+   */
   private Response known(Response response) {
     int status = response.getStatus();
     if (status < 400 || status == 401) {
@@ -81,7 +86,10 @@ public class FailurePages implements ExceptionMapper<Throwable> {
     return page.build();
   }
 
-  /** Whoever sent a form to what is not there any more gets back what they wrote. */
+  /**
+   * Chooses the page. A form submitted to something that no longer exists is answered with the
+   * user's text, so that it is not lost.
+   */
   private ProblemPage problem(int status) {
     List<String> texts =
         status == NOT_THERE && request != null ? SentForm.texts(request) : List.of();

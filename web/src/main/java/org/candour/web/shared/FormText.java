@@ -6,15 +6,17 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** A form as it is sent: names and values in which {@code %} and two digits stand for a byte. */
+/**
+ * Validates a URL-encoded form body, in which {@code %} and two hexadecimal digits encode a byte.
+ */
 final class FormText {
   private static final int HEX = 16;
 
   private FormText() {}
 
   /**
-   * Whether it can be read and kept: every escape whole, all of it UTF-8, no zero byte (no store
-   * keeps one as it is, and nobody types one).
+   * Whether the body can be decoded and stored: every escape is complete, it is valid UTF-8, and it
+   * has no NUL byte, which databases do not store unchanged and users never type.
    */
   static boolean isSound(byte[] form) {
     ByteArrayOutputStream plain = new ByteArrayOutputStream(form.length);
@@ -35,7 +37,7 @@ final class FormText {
     return isText(plain.toByteArray());
   }
 
-  /** The byte that an escape stands for; below zero when it is none. */
+  /** Decodes the escape at a position, returning a negative value if it is malformed. */
   private static int escaped(byte[] form, int at) {
     if (at + 2 >= form.length) {
       return -1;

@@ -23,24 +23,30 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * The forms that are kept for whoever is at this browser. The key to them is in a cookie of this
- * browser, so they can be read in no other.
+ * Saves and restores forms for the user of this browser. Their key is held in a cookie, so they
+ * cannot be read from another browser.
  */
 @ApplicationScoped
 public class KeptHere {
   private static final String NAME = "candour-kept";
 
-  /** Whoever goes back from the answer to a longer form, such as a whole policy, sends it again. */
+  /**
+   * The size limit for saving a form. After a larger one, such as a whole policy, going back
+   * resubmits it.
+   */
   private static final int LONGEST = 256 * 1024;
 
   @Inject KeptForms forms;
 
-  /** Where a form can be gone back to, and the whole {@code Set-Cookie} header with its key. */
+  /** The URL that restores a saved form, and the {@code Set-Cookie} header value with its key. */
   public record WayBack(String address, String cookie) {}
 
-  /** Somebody, in a partnership. */
+  /** A user in a partnership. */
   private record Whose(PartnershipId partnership, PersonId person) {
-    /** Nobody outside the pages of a partnership. */
+    /**
+     * Returns the request's user, or empty if it is unauthenticated or outside a partnership's
+     * pages.
+     */
     static Optional<Whose> of(HttpServletRequest request) {
       Principal person = request.getUserPrincipal();
       String[] path = request.getRequestURI().split("/", 4);
@@ -55,12 +61,12 @@ public class KeptHere {
     }
   }
 
-  /** Whether a page is shown for this request: programs have nothing to go back to. */
+  /** Whether the request is a browser navigation. Other clients have no Back button. */
   static boolean isShown(HttpServletRequest request) {
     return "navigate".equals(request.getHeader("Sec-Fetch-Mode"));
   }
 
-  /** Whether the form of this request is sent to be done, and not to be looked over first. */
+  /** Whether the request's form is the final submission and not a preview. */
   public static boolean isToBeDone(HttpServletRequest request) {
     return SentForm.whole(request)
         .filter(form -> form.fields().getOrDefault("stage", List.of()).contains("send"))
@@ -68,8 +74,9 @@ public class KeptHere {
   }
 
   /**
-   * Keeps the form of this request for whoever goes back to its answer. Nothing where it is none of
-   * ours, or came from no browser, or the person has no part in the partnership.
+   * Saves the request's form so that the user can return to its response. Returns empty if the CSRF
+   * token is invalid, the form is too large, the request is not a browser navigation, or the user
+   * has no role in the partnership.
    */
   public Optional<WayBack> wayBack(Purpose purpose, HttpServletRequest request) {
     String address = request.getRequestURI();
@@ -87,7 +94,7 @@ public class KeptHere {
         .map(id -> new WayBack(address + "?" + Refilling.PARAMETER + "=" + id, cookie(browser)));
   }
 
-  /** What the address of a page says is to be filled in there. */
+  /** Returns the saved form with which the page's URL asks to be refilled. */
   Optional<KeptForm> written(HttpServletRequest request) {
     return named(request, purpose -> purpose != Purpose.ANSWERED);
   }
@@ -101,7 +108,7 @@ public class KeptHere {
                     .flatMap(its -> find(its.partnership(), its.person(), id, request)));
   }
 
-  /** The form whose answer the address of a page names, as it was sent. */
+  /** Returns the saved form that a preview URL refers to, re-encoded as a request body. */
   public Optional<byte[]> answered(HttpServletRequest request) {
     return named(request, purpose -> purpose == Purpose.ANSWERED)
         .filter(form -> form.address().equals(request.getRequestURI()))
@@ -124,27 +131,28 @@ public class KeptHere {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /** Those of a person that came too late, in any of their partnerships. */
+  /**
+   * Returns the user's forms that were submitted after their session expired, in any partnership.
+   */
   public List<KeptForm> of(PersonId person, HttpServletRequest request) {
     return browser(request).map(b -> forms.of(person, b)).orElse(List.of());
   }
 
-  /** One of them. */
   private Optional<KeptForm> find(
       PartnershipId partnership, PersonId person, String id, HttpServletRequest request) {
     return browser(request).flatMap(b -> forms.find(partnership, person, b, id));
   }
 
-  /** It is no longer wanted, or has been sent again. */
+  /** Deletes a saved form that was discarded or resubmitted. */
   public void drop(PartnershipId partnership, PersonId person, String id) {
     forms.drop(partnership, person, id);
   }
 
   /**
-   * Keeps one more.
+   * Saves a form.
    *
-   * @return the whole value of a {@code Set-Cookie} header with the key to it; nothing when the
-   *     person has no part in that partnership
+   * @return the {@code Set-Cookie} header value with its key; empty if the user has no role in the
+   *     partnership
    */
   Optional<String> keep(
       PartnershipId partnership,
@@ -159,12 +167,12 @@ public class KeptHere {
         : Optional.empty();
   }
 
-  /** What somebody wrote themselves, as far as that can be told. */
+  /** Returns the free text that the user wrote, as far as it can be identified. */
   public static List<String> texts(KeptForm form) {
     return Refilling.texts(form.fields());
   }
 
-  /** What the files were called that came with it: they are to be chosen again. */
+  /** Returns the names of the files submitted with the form, which must be selected again. */
   public static List<String> files(KeptForm form) {
     return form.fields().getOrDefault(LateForm.FILES, List.of());
   }

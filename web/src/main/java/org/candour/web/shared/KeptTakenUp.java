@@ -19,17 +19,15 @@ import org.candour.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kept form that was sent again is kept no longer, once its page has taken it or shows what is
- * wrong with it: either way its text has arrived. So is what was looked over first and is done now.
+ * Deletes a saved form once it has been resubmitted and either accepted or redisplayed with errors,
+ * since its text has arrived in both cases. It also deletes a previewed form once that is executed.
  */
 @Provider
 public class KeptTakenUp implements ContainerResponseFilter {
   private static final Set<Integer> ARRIVED = Set.of(200, 303, 409, 422);
   private static final int SEE_OTHER = 303;
 
-  /**
-   * The page that a form was sent from says by its address which one it had been filled in with.
-   */
+  /** Finds the id of the saved form in a page's URL. */
   private static final Pattern FROM =
       Pattern.compile("[?&]" + Refilling.PARAMETER + "=([0-9a-z-]{1,40})");
 
@@ -54,7 +52,10 @@ public class KeptTakenUp implements ContainerResponseFilter {
     }
   }
 
-  /** What it was sent from, unless the answer is only another page to look it over. */
+  /**
+   * Returns the id of the saved form in the referring page's URL, unless the response redirects to
+   * another preview.
+   */
   private Optional<String> done(ContainerResponseContext response) {
     String next = String.valueOf(response.getHeaders().getFirst(HttpHeaders.LOCATION));
     return response.getStatus() == SEE_OTHER && !FROM.matcher(next).find()
@@ -69,7 +70,7 @@ public class KeptTakenUp implements ContainerResponseFilter {
     try {
       kept.drop(new PartnershipId(partnership), new PersonId(person), id);
     } catch (IllegalArgumentException notOne) {
-      // no such partnership: nothing is kept there, and the page says that it is not found
+      // Invalid partnership id: nothing is saved there, and the page reports 404.
       return;
     }
   }

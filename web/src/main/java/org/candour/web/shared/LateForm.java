@@ -14,29 +14,31 @@ import java.util.function.Predicate;
 import org.candour.edge.FormParts;
 
 /**
- * A form as it was sent, read without anything that acts on it.
+ * A posted form, parsed outside any controller so that its input can be saved or shown again.
  *
- * @param token what showed it to be one of ours
- * @param title of the page it was on
- * @param fields the rest
+ * @param token the CSRF token
+ * @param title the title of the page that held the form
+ * @param fields all other fields
  */
 record LateForm(String token, String title, Map<String, List<String>> fields) {
-  /** The hidden field that says which page a form is on. */
+  /** Hidden field holding the title of the form's page. */
   static final String TITLE = "page-title";
 
-  /** Under what the names of files are kept that came with it: the files themselves are not. */
+  /** Key under which uploaded file names are stored. File contents are discarded. */
   static final String FILES = "page-files";
 
-  /** The hidden field that shows a form to be one of ours. */
+  /** Hidden field holding the CSRF token. */
   static final String TOKEN = "csrf";
 
   private static final int LONGEST_FIELD = 4_000;
   private static final int MOST_FIELDS = 5_000;
 
-  /** What the fields of a form with files may say together, in letters. */
+  /** Maximum total characters of field names and values in a multipart form. */
   private static final int MOST_BESIDE_FILES = 256 * 1024;
 
-  /** Nothing when it is longer than this, or not written as a form is. */
+  /**
+   * Parses a URL-encoded body. Returns empty if it is malformed or longer than {@code mostBytes}.
+   */
   static Optional<LateForm> read(InputStream body, int mostBytes) throws IOException {
     byte[] sent = body.readNBytes(mostBytes + 1);
     if (sent.length > mostBytes) {
@@ -67,8 +69,8 @@ record LateForm(String token, String title, Map<String, List<String>> fields) {
   }
 
   /**
-   * One with files. What comes before the first of them says whether it is ours; of any other, and
-   * of one that says more than it can, nothing more is read.
+   * Parses a multipart body. Stops and returns empty if no valid CSRF token precedes the first
+   * file, or if the fields exceed the size limit.
    */
   static Optional<LateForm> read(FormParts parts, Predicate<String> ours) throws IOException {
     Map<String, List<String>> all = new LinkedHashMap<>();
@@ -85,7 +87,7 @@ record LateForm(String token, String title, Map<String, List<String>> fields) {
       if (left < 0) {
         return Optional.empty();
       }
-      if (file.isEmpty() || !said.isEmpty()) { // a field without a file has no name
+      if (file.isEmpty() || !said.isEmpty()) { // an unused file input has an empty file name
         all.computeIfAbsent(name, n -> new ArrayList<>()).add(said);
       }
       part = parts.next();
@@ -93,12 +95,12 @@ record LateForm(String token, String title, Map<String, List<String>> fields) {
     return Optional.of(of(all));
   }
 
-  /** What its files were called, if any came with it. */
+  /** Returns the names of any uploaded files. */
   List<String> files() {
     return fields.getOrDefault(FILES, List.of());
   }
 
-  /** Every field, also those that show whose form it is. */
+  /** Returns all fields, including the CSRF token and page title. */
   Map<String, List<String>> all() {
     Map<String, List<String>> all = new LinkedHashMap<>(fields);
     all.put(TOKEN, List.of(token));

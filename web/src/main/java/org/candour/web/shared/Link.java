@@ -1,8 +1,8 @@
 package org.candour.web.shared;
 
-/** A link: words and an address of this service. */
+/** A link to a page of this service. */
 public record Link(String text, String href, boolean active) {
-  /** A link to another page. */
+  /** Creates a link that is not marked as the current page. */
   public static Link to(String text, String href) {
     return new Link(text, href, false);
   }

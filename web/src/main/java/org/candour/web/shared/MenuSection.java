@@ -2,7 +2,7 @@ package org.candour.web.shared;
 
 import org.candour.casework.request.Caller;
 
-/** The sections of the menu. */
+/** The sections of the main navigation menu. */
 public enum MenuSection {
   WORK("Work", "/work"),
   CASES("Cases", "/cases"),
@@ -11,7 +11,7 @@ public enum MenuSection {
   REFER("Refer a case", "/refer"),
   PEOPLE("People", "/people"),
   POLICY("Policy", "/policy"),
-  /** For who scrutinises or runs the partnership. */
+  /** Shown only to users who scrutinise or administer the partnership. */
   SCRUTINY("Scrutiny", "/scrutiny"),
   /** For the business unit. */
   SUBJECT_ACCESS("Subject access", "/subject-access");

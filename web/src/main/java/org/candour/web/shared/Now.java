@@ -8,21 +8,21 @@ import java.time.InstantSource;
 import org.candour.web.sandbox.note.SandboxNote;
 
 /**
- * The time by which lists call something late and a page says what is left of a session, by the one
- * clock. Pages of a case go by their assessment.
+ * Supplies the current time for overdue markers in lists and for the session countdown. Case pages
+ * use the time of their assessment instead.
  */
 @ApplicationScoped
 public class Now {
   @Inject InstantSource clock;
   @Inject HttpServletRequest request;
 
-  /** This moment, by the clock of the sandbox where the page is one of it. */
+  /** Returns the current time, plus the sandbox's clock offset on a sandbox page. */
   public Instant instant() {
     Instant now = clock.instant();
     return now.plus(SandboxNote.ahead(request, now));
   }
 
-  /** This moment by the one clock, which sessions go by. */
+  /** Returns the current time without any sandbox offset, for session expiry. */
   public Instant ofSessions() {
     return clock.instant();
   }

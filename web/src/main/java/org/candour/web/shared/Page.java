@@ -4,13 +4,13 @@ import java.util.List;
 import org.candour.casework.request.Caller;
 
 /**
- * What the frame around every page shows. Texts that are absent are empty.
+ * View model for the layout shared by all pages. Absent texts are empty strings.
  *
- * @param title of the page, without the service's name
- * @param failed whether the page reports errors, which its title then says first
- * @param policy the page of the partnership's policy
- * @param banner what was done just before, for the notification banner
- * @param closed whether the partnership is closed, so that nobody writes in it
+ * @param title the page title, without the service name
+ * @param failed whether the page reports errors, which adds a prefix to the title
+ * @param policy the URL of the partnership's policy page
+ * @param banner the flash message for the notification banner
+ * @param closed whether the partnership is closed and so read-only
  */
 public record Page(
     String title,
@@ -31,12 +31,12 @@ public record Page(
     crumbs = List.copyOf(crumbs);
   }
 
-  /** A page outside any partnership. */
+  /** Creates the layout for a page outside any partnership. */
   public static Page plain(String title) {
     return new Page(title, false, "", "/", "", "", "", List.of(), List.of(), "", false);
   }
 
-  /** A page of a partnership, in one section of its menu. */
+  /** Creates the layout for a partnership page in the given menu section. */
   public static Page of(Caller caller, MenuSection section, String title) {
     String base = Addresses.of("p", caller.who().partnership().value());
     List<Link> menu =
@@ -58,22 +58,22 @@ public record Page(
         caller.closed());
   }
 
-  /** The days on which the partnership does not work. */
+  /** Returns the URL of the partnership's calendar of non-working days. */
   public String calendar() {
     return home.replaceFirst("/work$", "/calendar");
   }
 
-  /** Where a case is looked for. */
+  /** Returns the URL of the case search. */
   public String find() {
     return home.replaceFirst("/work$", "/cases");
   }
 
-  /** How whoever looks is told by mail. */
+  /** Returns the URL of the user's email preferences. */
   public String mail() {
     return home.replaceFirst("/work$", "/mail");
   }
 
-  /** The same below these pages. */
+  /** Returns a copy with these breadcrumbs. */
   public Page under(Link... above) {
     return new Page(
         title,
@@ -89,13 +89,13 @@ public record Page(
         closed);
   }
 
-  /** The same, reporting errors. */
+  /** Returns a copy with the error state set. */
   public Page failing(boolean fails) {
     return new Page(
         title, fails, partnership, home, policy, user, capacity, menu, crumbs, banner, closed);
   }
 
-  /** The same, saying what was just done. */
+  /** Returns a copy with this flash message. */
   public Page saying(String done) {
     return new Page(
         title, failed, partnership, home, policy, user, capacity, menu, crumbs, done, closed);

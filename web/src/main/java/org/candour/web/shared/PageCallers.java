@@ -14,14 +14,14 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * The edge: who asks comes from the sign-in, which partnership from the address. Nothing keeps
- * either.
+ * Resolves the caller of a page request: the user from the security context and the partnership
+ * from the URL. Stateless.
  */
 @ApplicationScoped
 public class PageCallers {
   @Inject Casework casework;
 
-  /** Where the person stands in that partnership; "not found" when they hold nothing there. */
+  /** Returns the caller's access in the partnership, or responds 404 if they have no role there. */
   public Caller enter(String partnership, SecurityContext security) {
     return casework
         .partnerships()
@@ -29,15 +29,12 @@ public class PageCallers {
         .orElseThrow(NotFoundException::new);
   }
 
-  /**
-   * A case as the person sees it, and with it where they stand; "not found" when it does not open
-   * for them.
-   */
+  /** Returns the caller's view of a case, or responds 404 if they have no access to it. */
   public CaseView openCase(String partnership, String reference, SecurityContext security) {
     return openCase(partnership, reference, ReadKind.CASE, security);
   }
 
-  /** The same, where more is read of it than the case alone. */
+  /** Returns the caller's view of a case, for a request that reads more than the case itself. */
   public CaseView openCase(
       String partnership, String reference, ReadKind what, SecurityContext security) {
     return casework
@@ -46,7 +43,7 @@ public class PageCallers {
         .orElseThrow(NotFoundException::new);
   }
 
-  /** A meeting as the person sees it; "not found" when it is not for them. */
+  /** Returns the caller's view of a meeting, or responds 404 if they have no access to it. */
   public MeetingView openMeeting(
       String partnership, String body, String meeting, SecurityContext security) {
     return casework
@@ -55,12 +52,12 @@ public class PageCallers {
         .orElseThrow(NotFoundException::new);
   }
 
-  /** The person who is signed in, under the partnership of the address. */
+  /** Returns the signed-in user in the partnership named by the URL. */
   public static Who who(String partnership, SecurityContext security) {
     return new Who(id(partnership), person(security));
   }
 
-  /** The person who is signed in. */
+  /** Returns the ID of the signed-in user. */
   public static PersonId person(SecurityContext security) {
     return new PersonId(security.getUserPrincipal().getName());
   }

@@ -17,7 +17,9 @@ import org.apache.velocity.exception.VelocityException;
 import org.candour.signin.SessionLimits;
 import org.candour.web.sandbox.note.SandboxNote;
 
-/** Velocity for Jakarta MVC. A page to which a kept form belongs comes with it filled in. */
+/**
+ * Jakarta MVC view engine for Velocity templates. Also restores any saved form input for the page.
+ */
 @ApplicationScoped
 @Priority(ViewEngine.PRIORITY_APPLICATION)
 public class PageEngine implements ViewEngine {

@@ -5,17 +5,17 @@ import java.util.stream.IntStream;
 import org.candour.casework.request.Lists;
 
 /**
- * The links below a list: first, last and those around the current page.
+ * Pagination links below a list: the first page, the last page and those next to the current one.
  *
- * @param shown in words: how many rows of how many
+ * @param shown the displayed row range and total, as text
  */
 public record Pager(String shown, List<Stop> stops, String previous, String next) {
   private static final int AROUND = 2;
 
-  /** One page to go to, or a gap when it has no address. */
+  /** A link to one page, or an ellipsis if {@code href} is empty. */
   public record Stop(String label, String href, boolean current) {}
 
-  /** For a page of rows; the address ends where the page number goes. */
+  /** Builds the links for a page of rows. The page number is appended to {@code address}. */
   public static Pager of(Lists.Page<?> page, String address) {
     int pages = page.pages();
     List<Stop> stops =

@@ -6,29 +6,32 @@ import jakarta.mvc.Models;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 
-/** Answers of controllers: a page, or where to go next. */
+/** Builds controller responses: rendered pages and redirects. */
 @ApplicationScoped
 public class Pages {
   @Inject Models models;
 
-  /** A page as it should be. */
+  /** Renders a page with status 200. */
   public Response show(String template, Page page, Object view) {
     return show(200, template, page, view);
   }
 
-  /** A page with another status: 422 with errors to mend, 409 when it changed meanwhile. */
+  /**
+   * Renders a page with the given status, such as 422 for validation errors or 409 for a concurrent
+   * change.
+   */
   public Response show(int status, String template, Page page, Object view) {
     models.put("page", page);
     models.put("view", view);
     return Response.status(status).entity(template).build();
   }
 
-  /** On to another page after something was done. */
+  /** Redirects with 303 See Other (post/redirect/get). */
   public static Response goTo(String address) {
     return Response.seeOther(URI.create(address)).build();
   }
 
-  /** On to another page, which says in its banner what was done. */
+  /** Redirects to a page that shows the given flash message. */
   public static Response goTo(String address, Done done) {
     return goTo(address + (address.indexOf('?') < 0 ? "?" : "&") + "done=" + done.code());
   }

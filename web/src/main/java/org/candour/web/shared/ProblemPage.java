@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.candour.edge.RequestId;
 
 /**
- * A page that says what went wrong, and what to do.
+ * An error page that says what went wrong and what the user can do.
  *
- * @param texts what somebody had written, which is kept nowhere else
- * @param again what had been sent, to be sent again as it is
+ * @param texts free text the user entered, shown because it is not stored anywhere
+ * @param again the submitted form, for resubmitting unchanged
  */
 public record ProblemPage(
     int status, String title, List<String> paragraphs, List<String> texts, Resend again) {
@@ -27,7 +27,7 @@ public record ProblemPage(
     this(status, title, paragraphs, List.of(), Resend.NOTHING);
   }
 
-  /** What the form was for is not there, or no longer; it says no more than that. */
+  /** The 404 page for a form whose target is missing or inaccessible. It does not reveal which. */
   static ProblemPage gone(List<String> texts) {
     return new ProblemPage(
         404,
@@ -40,7 +40,7 @@ public record ProblemPage(
         Resend.NOTHING);
   }
 
-  /** The page as an answer. */
+  /** Renders the page as an HTTP response. */
   Response answer(Templates templates) {
     return Response.status(status)
         .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
@@ -48,13 +48,16 @@ public record ProblemPage(
         .build();
   }
 
-  /** The page itself. */
+  /** Renders the page as HTML. */
   String page(Templates templates) {
     return templates.render(
         "shared/problem.vm", Map.of("page", Page.plain(title), "view", this, "csrf", Page.NO_FORM));
   }
 
-  /** By what an operator finds it in the log; empty where nobody asked for a page. */
+  /**
+   * Returns the request ID that an operator can search for in the log, or an empty string outside a
+   * request.
+   */
   public String reference() {
     return RequestId.current().orElse("");
   }
@@ -69,7 +72,7 @@ public record ProblemPage(
             "If it goes on, tell the people who run the service."));
   }
 
-  /** The database does not answer. */
+  /** The 503 page shown when the database is unavailable. */
   static ProblemPage away() {
     return new ProblemPage(
         503,
@@ -77,7 +80,10 @@ public record ProblemPage(
         List.of("Wait a minute, then open the page again. Nothing that was saved is lost."));
   }
 
-  /** The same for a form. It waits on the page; with files, which no page holds, in the browser. */
+  /**
+   * The 503 page for a form submission. The page holds the fields for resubmission; a form with
+   * files relies on a browser reload instead.
+   */
   static ProblemPage away(Resend again) {
     return new ProblemPage(
         503,
@@ -158,17 +164,17 @@ public record ProblemPage(
   }
 
   /**
-   * A form as it was sent, to be sent again from the page that says why it could not be taken.
+   * A submitted form that can be resubmitted from the error page.
    *
-   * @param address where it goes
+   * @param address the form's action URL
    */
   public record Resend(String address, List<Sent> fields) {
     static final Resend NOTHING = new Resend("", List.of());
 
-    /** One field with what was in it. */
+    /** A submitted field name and value. */
     public record Sent(String name, String value) {}
 
-    /** Nothing where no form was sent. */
+    /** Captures the request's form, or returns {@code NOTHING} if it has none. */
     static Resend of(HttpServletRequest request) {
       String query = Optional.ofNullable(request.getQueryString()).map(q -> "?" + q).orElse("");
       List<Sent> fields =

@@ -6,21 +6,20 @@ import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 
 /**
- * A reason on a page: what is wrong, what to do, and the rule with its place in the partnership's
- * document.
+ * View model for a reason: the problem, the remedy, and the rule with its citation in the
+ * partnership's document.
  *
- * @param rule its id, empty when it rests on none
- * @param assumed the reading taken where the document is unclear
- * @param states what the rule says, for a reason about one field that does not say it itself
+ * @param rule the rule ID, or empty if no rule applies
+ * @param assumed the interpretation used where the document is unclear
+ * @param states the rule's text, for a field error whose message does not already include it
  */
 public record ReasonView(
     String says, String remedy, String rule, String cites, String assumed, String states) {
-  /** A reason that says all there is to say. */
+  /** Creates a view that needs no separate rule text. */
   public ReasonView(String says, String remedy, String rule, String cites, String assumed) {
     this(says, remedy, rule, cites, assumed, "");
   }
 
-  /** For a page. */
   public static ReasonView of(Reason reason) {
     return new ReasonView(
         reason.says(),
@@ -35,7 +34,7 @@ public record ReasonView(
             .orElse(""));
   }
 
-  /** Who alone may go past the rule is said where the reason does not say it itself. */
+  /** Returns the reason's own remedy or, if it has none, says who may override the rule. */
   private static String remedy(Reason reason) {
     String said = reason.remedy().orElse("");
     return reason
@@ -46,25 +45,25 @@ public record ReasonView(
         .orElse(said);
   }
 
-  /** What a rule says, with its place. */
+  /** Creates a view of a rule's text and citation. */
   public static ReasonView of(Rule rule) {
     return new ReasonView(
         rule.says(), "", rule.id().value(), rule.cites().words(), rule.assumed().orElse(""));
   }
 
-  /** All of them. */
   public static List<ReasonView> of(List<Reason> reasons) {
     return reasons.stream().map(ReasonView::of).toList();
   }
 
   /**
-   * Whether it gives way to a reason of whoever acts; a rule that is for some to set aside may not.
+   * Returns whether any acting user may override the rule with a justification. Some rules reserve
+   * that to particular roles.
    */
   public static boolean yieldsToAnybody(Reason reason) {
     return yields(reason) && reason.rule().flatMap(Rule::setAside).isEmpty();
   }
 
-  /** Whether a reason gives way to a reason that the person writes down. */
+  /** Returns whether the rule can be overridden with a written justification. */
   public static boolean yields(Reason reason) {
     return reason.rule().map(r -> r.level() == Enforcement.REFUSE_UNLESS_REASON).orElse(false);
   }

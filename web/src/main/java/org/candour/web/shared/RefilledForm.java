@@ -13,12 +13,14 @@ import org.candour.signin.KeptForm;
 import org.candour.web.html.Escaping;
 
 /**
- * A page whose form holds what somebody had written. It works on the page as it was rendered, so
- * that it serves every form there is and will be. What a field asks, and fields nobody sees, stay
- * as the page has them, but for what the form showed when it was filled in.
+ * A page with saved input restored into its form.
  *
- * @param placed whether the page has the form at all
- * @param left the texts for which it has no field any more
+ * <p>Works on the rendered HTML, so every form is supported without code of its own. Labels and
+ * hidden fields stay as rendered, except for the fingerprints of the values that the user
+ * originally saw.
+ *
+ * @param placed whether the page contains the form
+ * @param left saved texts that no longer have a field
  */
 record RefilledForm(String page, boolean placed, List<String> left) {
   private static final Pattern FORM =
@@ -31,7 +33,10 @@ record RefilledForm(String page, boolean placed, List<String> left) {
   private static final Pattern ATTRIBUTE = Pattern.compile("([a-z-]+)(?:=\"([^\"]*)\")?");
   private static final Set<String> NOT_SEEN = Set.of("hidden", "submit", "button", "file");
 
-  /** What the answers that were kept were written over; the page of now shows others. */
+  /**
+   * Hidden fields restored as submitted: the fingerprints of the values that the saved input was
+   * based on, which may have changed since.
+   */
   private static final Set<String> AS_SENT = Set.of("shown");
 
   private static final Set<String> TICKED = Set.of("radio", "checkbox");
@@ -40,7 +45,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
     return new Filler(kept).fill(page);
   }
 
-  /** Whether a page has a form that is sent to this address. */
+  /** Returns whether the page has a form that posts to this URL. */
   static boolean isOn(String page, String address) {
     return FORM.matcher(page).results().anyMatch(m -> isSentTo(address, attributes(m.group(1))));
   }
@@ -50,7 +55,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
         && form.getOrDefault("action", address).equals(address);
   }
 
-  /** Fills one page; it remembers what it has placed. */
+  /** Fills one page and tracks which fields it has restored. */
   private static final class Filler {
     private final KeptForm kept;
     private final Set<String> names = new HashSet<>();
@@ -138,7 +143,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
       return kept.fields().getOrDefault(name, List.of());
     }
 
-    /** Where several fields have one name, each gets its own of what was sent. */
+    /** Returns the next saved value for the name, so that repeated fields are filled in order. */
     private String next(String name) {
       int time = times.merge(name, 1, Integer::sum) - 1;
       return time < sent(name).size() ? sent(name).get(time) : "";

@@ -13,18 +13,20 @@ import org.candour.signin.KeptForms.Purpose;
 import org.candour.web.html.Escaping;
 
 /**
- * Shows a page with what somebody had written on it when their session ended, or when they left it.
- * It is the page as it is now, with their answers in its fields: nothing is sent, and nothing that
- * the page says of its own (what was seen, the key of the form) is taken from the past.
+ * Restores the input that a user had entered when their session ended or they left the page.
+ *
+ * <p>The page is rendered afresh and the saved values are put into its fields. Nothing is
+ * submitted, and the page's own state, such as the version seen and the idempotency key, is
+ * current.
  */
 @ApplicationScoped
 class Refilling {
-  /** In the address of a page: fill in the kept form of that id. */
+  /** Query parameter holding the ID of the saved form to restore. */
   static final String PARAMETER = "kept";
 
   private static final String MAIN = "id=\"main-content\">";
 
-  /** Forms of these pages have a page at the address that they are sent to. */
+  /** Path prefixes under which a form's action URL also serves a page on GET. */
   private static final Pattern LEADS_BACK = Pattern.compile("/(p|operator)/");
 
   @Inject KeptHere kept;
@@ -37,11 +39,11 @@ class Refilling {
   }
 
   /**
-   * Says on a page that answered a form where somebody finds it who comes back from elsewhere,
-   * since browsers do not send a form again.
+   * Adds to a POST response the URL to load when the user navigates back to it, because browsers do
+   * not repeat a POST.
    *
-   * @param done whether it was done; else a page that has the form again gives back what was
-   *     written, which is found there then
+   * @param done whether the action succeeded; if not, and the page shows the form again, the input
+   *     is saved and restored at that URL
    */
   String leadBack(
       String page, boolean done, HttpServletRequest request, HttpServletResponse response) {
@@ -53,7 +55,7 @@ class Refilling {
     Optional<KeptHere.WayBack> kept =
         written ? this.kept.wayBack(Purpose.GIVEN_BACK, request) : Optional.empty();
     kept.ifPresent(way -> response.addHeader("Set-Cookie", way.cookie()));
-    return written && kept.isEmpty() // whoever goes back may still send it again
+    return written && kept.isEmpty() // not saved, so leave the browser able to resubmit
         ? page
         : page.replace(
             MAIN,
@@ -82,7 +84,7 @@ class Refilling {
         : new StringBuilder(filled.page()).insert(main + MAIN.length(), note).toString();
   }
 
-  /** The texts of a form that somebody wrote themselves, as far as that can be told. */
+  /** Returns the values that look like free text, meaning those that contain whitespace. */
   static List<String> texts(Map<String, List<String>> fields) {
     return fields.entrySet().stream()
         .filter(field -> !field.getKey().equals(LateForm.FILES))

@@ -1,15 +1,15 @@
 package org.candour.web.shared;
 
-/** Where a rule stands on the page of the policy. */
+/** Builds anchors for rules on the policy page. */
 public final class RuleLink {
   private RuleLink() {}
 
-  /** Its id on that page. */
+  /** Returns the HTML ID of the rule's element. */
   public static String anchor(String rule) {
     return "rule-" + rule.replaceAll("[^A-Za-z0-9_.-]", "-");
   }
 
-  /** To it, from that page itself. */
+  /** Returns a fragment link to the rule, for use on the policy page itself. */
   public static String to(String rule) {
     return "#" + anchor(rule);
   }

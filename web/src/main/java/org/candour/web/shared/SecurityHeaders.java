@@ -13,8 +13,8 @@ import java.util.Map;
 import org.candour.edge.PublicAddress;
 
 /**
- * The headers every answer carries: nothing inline, nothing from elsewhere, nothing kept by a
- * browser; and where people reach the service encrypted, never otherwise again.
+ * Sets security headers on every response: a Content Security Policy that forbids inline and
+ * third-party content, no browser caching, and HSTS if the public URL uses HTTPS.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class SecurityHeaders implements Filter {

@@ -23,9 +23,8 @@ import org.candour.edge.LongBody;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes in a form before anything else looks at it: no longer than its address takes, and text that
- * can be read. Whatever reads it later, the check of the form's token too, reads what was found
- * sound here.
+ * Buffers a URL-encoded form and validates its size and encoding before any other filter runs. All
+ * later readers, including the CSRF check, see the validated bytes.
  */
 @Provider
 @Priority(SentForm.BEFORE_ANYBODY_IS_ASKED_WHO_THEY_ARE)
@@ -33,12 +32,12 @@ public class SentForm implements ContainerRequestFilter {
   static final int BEFORE_ANYBODY_IS_ASKED_WHO_THEY_ARE = 500;
 
   /**
-   * The most that an address takes for a form with several narratives, in bytes: three times what
-   * the interface takes, since a form writes whatever is not plain Latin in three signs a byte.
+   * Body size limit in bytes for forms with several narratives. Three times the REST API's limit,
+   * because percent-encoding writes each non-ASCII byte as three characters.
    */
   public static final int NARRATIVES = 768 * 1024;
 
-  /** Where the request keeps the form, for a page that gives back what was written. */
+  /** Request property holding the form body, for pages that show the input again. */
   private static final String SENT = "org.candour.web.sent";
 
   private static final int USUAL = 64 * 1024;
@@ -51,7 +50,7 @@ public class SentForm implements ContainerRequestFilter {
     if (!request.hasEntity()
         || type == null
         || !type.isCompatible(MediaType.APPLICATION_FORM_URLENCODED_TYPE)) {
-      return; // nothing that a page reads: the check of the form's token refuses it
+      return; // no page reads such a body; the CSRF check rejects it
     }
     String charset = type.getParameters().getOrDefault(MediaType.CHARSET_PARAMETER, "utf-8");
     if (!charset.toLowerCase(Locale.ROOT).equals("utf-8")) {
@@ -65,12 +64,12 @@ public class SentForm implements ContainerRequestFilter {
     request.setProperty(SENT, form);
   }
 
-  /** What somebody wrote themselves in the form of this request, as far as that can be told. */
+  /** Returns the values of this request's form that look like free text. */
   static List<String> texts(HttpServletRequest request) {
     return whole(request).map(sent -> Refilling.texts(sent.fields())).orElse(List.of());
   }
 
-  /** The form of this request, if one was sent and could be read. */
+  /** Returns this request's form, or empty if there is none or it is malformed. */
   static Optional<LateForm> whole(HttpServletRequest request) {
     if (!(request.getAttribute(SENT) instanceof byte[] form)) {
       return Optional.empty();
@@ -82,7 +81,7 @@ public class SentForm implements ContainerRequestFilter {
     }
   }
 
-  /** Of how many bytes the form of this request is. */
+  /** Returns the size of this request's form in bytes, or 0 if there is none. */
   static int length(HttpServletRequest request) {
     return request.getAttribute(SENT) instanceof byte[] form ? form.length : 0;
   }

@@ -9,19 +9,19 @@ import org.candour.signin.SessionState;
 import org.candour.time.Civil;
 
 /**
- * What every page says of the session it was asked for in.
+ * Session expiry details included in every page.
  *
- * @param present whether somebody is signed in
- * @param ends when it ends unless they do something, in words
- * @param left the seconds until then, when the page was made
- * @param warning so many seconds before it the page says so
- * @param last whether nothing can put that end off
+ * @param present whether a user is signed in
+ * @param ends the formatted time at which the session expires without further activity
+ * @param left seconds until expiry when the page was rendered
+ * @param warning how many seconds before expiry the page shows a warning
+ * @param last whether the session can no longer be extended
  */
 public record SessionNote(boolean present, String ends, long left, long warning, boolean last) {
-  /** Nobody is signed in. */
+  /** Used when no user is signed in. */
   public static final SessionNote NONE = new SessionNote(false, "", 0, 0, false);
 
-  /** What is said at this moment of the session that a request was made in. */
+  /** Describes the request's session at the given time. */
   public static SessionNote of(HttpServletRequest request, SessionLimits limits, Instant now) {
     return Optional.ofNullable(request.getAttribute(SessionState.OF_REQUEST))
         .map(SessionState.class::cast)
@@ -30,7 +30,7 @@ public record SessionNote(boolean present, String ends, long left, long warning,
         .orElse(NONE);
   }
 
-  /** What is said of this session at this moment. */
+  /** Describes a session at the given time. */
   public static SessionNote of(SessionState of, SessionLimits limits, Instant now) {
     return new SessionNote(
         of.signedIn(),

@@ -30,9 +30,9 @@ import org.candour.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends people who have not signed in to the sign-in page, and back to where they were going after
- * it. What somebody sends after their session has ended is kept for them first: text that took an
- * hour is not lost to a limit.
+ * Redirects unauthenticated users to the sign-in page, which then returns them to the requested
+ * URL. A form posted after the session ended is saved first, so that a timeout does not lose the
+ * user's work.
  */
 @Provider
 @Priority(Priorities.AUTHENTICATION)
@@ -51,7 +51,7 @@ public class SignInFirst implements ContainerRequestFilter, ContainerResponseFil
   public void filter(ContainerRequestContext request) {
     if (http.getAttribute(SessionState.NOT_KNOWN) instanceof RuntimeException away) {
       LongBody.throwAway(request.getEntityStream());
-      throw away; // they are not signed out for that
+      throw away; // a failed session lookup must not sign the user out
     }
     if (open() || request.getSecurityContext().getUserPrincipal() != null) {
       return;
@@ -107,7 +107,10 @@ public class SignInFirst implements ContainerRequestFilter, ContainerResponseFil
                 kept.keep(its, whose.person(), http, path(request), form.title(), form.fields()));
   }
 
-  /** Kept is only a form of ours, from a page of a partnership, that is not too long. */
+  /**
+   * Reads the form only if it targets a partnership page, has a valid CSRF token and is within the
+   * size limit.
+   */
   private Optional<LateForm> form(ContainerRequestContext request) {
     MediaType type = request.getMediaType();
     if (type == null || partnership(request).isEmpty() || !Addresses.own(path(request))) {
@@ -123,7 +126,7 @@ public class SignInFirst implements ContainerRequestFilter, ContainerResponseFil
       } else if (type.isCompatible(MediaType.MULTIPART_FORM_DATA_TYPE) && !boundary.isEmpty()) {
         form = LateForm.read(new FormParts(body, boundary), ours);
       }
-    } catch (IOException broken) { // it broke off, or is longer than any may be
+    } catch (IOException broken) { // the body is truncated or too large
       return Optional.empty();
     }
     return form.filter(its -> ours.test(its.token()));
@@ -132,7 +135,7 @@ public class SignInFirst implements ContainerRequestFilter, ContainerResponseFil
   private static Optional<PartnershipId> partnership(ContainerRequestContext request) {
     List<String> named = request.getUriInfo().getPathParameters().get("partnership");
     try {
-      // in a sandbox they are somebody else, for whom nothing is kept
+      // a sandbox user acts under another identity, so nothing is saved
       return Optional.ofNullable(named)
           .map(n -> new PartnershipId(n.get(0)))
           .filter(p -> !SandboxId.is(p));

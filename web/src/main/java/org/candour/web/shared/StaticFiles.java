@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Style sheets, scripts and pictures from the class path, below {@code static}, and nothing else.
+ * Serves stylesheets, scripts and images from {@code static} on the classpath. Any other file type
+ * is not found.
  */
 @WebServlet(urlPatterns = "/static/*")
 public class StaticFiles extends HttpServlet {

@@ -11,14 +11,17 @@ import org.apache.velocity.util.introspection.SecureUberspector;
 import org.candour.web.html.Escaping;
 import org.candour.web.sandbox.note.SandboxNote;
 
-/** The one Velocity engine. A page is rendered whole before any of it is sent. */
+/**
+ * Renders templates with the shared Velocity engine. A page is rendered in full before any of it is
+ * sent.
+ */
 @ApplicationScoped
 public class Templates {
   private static final String ROOT = "pages/";
 
   private final VelocityEngine engine = new VelocityEngine(settings());
 
-  /** A page as text. A reference that leads nowhere is an error, never an empty place. */
+  /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
   public String render(String template, Map<String, ?> model) {
     StringWriter out = new StringWriter();
     Map<String, Object> all = new HashMap<>(model);

@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 import org.candour.edge.NotTooOften;
 
-/** Says on a page that something was asked too often. */
+/** Rate limit filter for pages. Responds 429 with {@code Retry-After}. */
 @Provider
 @Priority(Priorities.AUTHORIZATION)
 public class TooOften extends NotTooOften {

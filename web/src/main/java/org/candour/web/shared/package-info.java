@@ -1,6 +1,7 @@
 /**
- * What every page shares: rendering, layout, headers, errors, the way in, and what is kept of a
- * form that came too late. Imports casework, the sessions and what both speak in.
+ * Infrastructure shared by all pages: rendering, layout, headers, error pages, sign-in, and forms
+ * saved after a session expired. Depends on the application layer, session management and the types
+ * that they use.
  */
 @NullMarked
 package org.candour.web.shared;

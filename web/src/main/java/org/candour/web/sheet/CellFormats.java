@@ -14,18 +14,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How the numbers of a workbook are shown: a date is a number with the format of a date.
+ * A workbook's number formats, needed because a date is stored as a number with a date format.
  *
- * @param codes the formats that the workbook has for itself, by their number
- * @param styles the number of the format of each style of a cell
- * @param from1904 whether days are counted from 1904, as on old Macs
+ * @param codes custom format codes by format ID
+ * @param styles the format ID of each cell style
+ * @param from1904 whether the workbook uses the 1904 date system of older Macs
  */
 record CellFormats(Map<String, String> codes, List<String> styles, boolean from1904) {
   private static final Pattern ASIDE = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|\\\\.|_.|\\*.");
   private static final Pattern NOUGHTS = Pattern.compile("0+");
-  private static final int MOST_DAYS = 2_958_465; // the last day of the year 9999
+  private static final int MOST_DAYS = 2_958_465; // 31 December 9999
 
-  /** What each number stands for that every workbook knows. */
+  /** Built-in date and time formats by format ID. */
   private static final Map<String, String> KNOWN =
       Map.ofEntries(
           Map.entry("14", "dd/mm/yyyy"),
@@ -45,7 +45,10 @@ record CellFormats(Map<String, String> codes, List<String> styles, boolean from1
     styles = List.copyOf(styles);
   }
 
-  /** A day as 2026-01-14, a month as 2026-01, a time as 14:35, both as 2026-01-14 14:35. */
+  /**
+   * Formats a numeric cell: a date as 2026-01-14, a month as 2026-01, a time as 14:35, a date and
+   * time as 2026-01-14 14:35.
+   */
   String words(String number, String style) {
     BigDecimal value = new BigDecimal(number);
     String format = format(style);
@@ -65,7 +68,8 @@ record CellFormats(Map<String, String> codes, List<String> styles, boolean from1
   }
 
   /**
-   * Whoever types Mar 2025 sees just that, though the program makes the first of the month of it.
+   * Drops the day, because a spreadsheet stores "Mar 2025" as the first of the month although the
+   * user entered no day.
    */
   private static String month(LocalDate day, String format) {
     return day.toString().substring(0, format.contains("m") ? 7 : 4);
@@ -85,7 +89,7 @@ record CellFormats(Map<String, String> codes, List<String> styles, boolean from1
             days.multiply(BigDecimal.valueOf(86_400))
                 .setScale(0, RoundingMode.HALF_UP)
                 .longValueExact())
-        .plusSeconds(30) // people write minutes
+        .plusSeconds(30) // round to the nearest minute
         .truncatedTo(ChronoUnit.MINUTES);
   }
 

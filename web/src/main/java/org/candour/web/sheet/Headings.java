@@ -11,16 +11,19 @@ import org.candour.form.Field;
 import org.candour.form.Part;
 
 /**
- * Which column of a table is which of the policy, by their headings, in whatever order they stand.
+ * Maps a table's columns to the framework's chronology columns by heading, in any order.
  *
- * @param at the place of the row with the headings among the rows
- * @param columns by the number of the column in the table, from 0
- * @param others what stands above columns that are none of them
+ * @param at the index of the header row
+ * @param columns the matched columns by zero-based position in the table
+ * @param others the headings of unmatched columns
  */
 record Headings(int at, Map<Integer, Part> columns, List<String> others) {
   private static final int FIRST_ROWS = 25;
 
-  /** Other names under which agencies keep the columns that every policy has. */
+  /**
+   * Alternative headings that agencies use for the standard columns. A trailing {@code *} matches
+   * any suffix.
+   */
   private static final Map<String, List<String>> ALSO =
       Map.of(
           Chronology.DAY,
@@ -60,7 +63,10 @@ record Headings(int at, Map<Integer, Part> columns, List<String> others) {
               "response",
               "notes"));
 
-  /** The row in which most of them are found, the title above it left out; empty when none is. */
+  /**
+   * Finds the row with the most matching headings, which skips any title rows. Returns empty if no
+   * row matches.
+   */
   static Optional<Headings> in(List<SheetTable.Row> rows, List<Part> parts) {
     Headings best = new Headings(0, Map.of(), List.of());
     for (int at = 0; at < Math.min(FIRST_ROWS, rows.size()); at++) {
@@ -110,7 +116,7 @@ record Headings(int at, Map<Integer, Part> columns, List<String> others) {
                     : heading.equals(name));
   }
 
-  /** Without capitals, signs, line breaks and what stands in brackets. */
+  /** Normalises a heading: lower case, without punctuation, line breaks or text in parentheses. */
   static String plain(String heading) {
     return heading
         .toLowerCase(Locale.UK)

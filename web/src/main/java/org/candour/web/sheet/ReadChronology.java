@@ -19,11 +19,11 @@ import org.candour.form.Typed;
 import org.candour.web.form.Dated;
 
 /**
- * What was understood of a chronology in a file, to be looked at before it counts.
+ * A chronology parsed from a file, for the user to preview before it is accepted.
  *
- * @param columns which column was taken for which
- * @param others headings of columns that were left out
- * @param wrong what cannot be taken; then nothing is
+ * @param columns how the file's columns were mapped
+ * @param others the headings of ignored columns
+ * @param wrong cell errors; if there are any, nothing is imported
  */
 public record ReadChronology(
     String sheet,
@@ -38,21 +38,23 @@ public record ReadChronology(
     wrong = List.copyOf(wrong);
   }
 
-  /** What spreadsheets show for a formula that has no result. */
+  /** Spreadsheet formula error values. */
   private static final Pattern NO_RESULT =
       Pattern.compile("#(N/A|REF!|VALUE!|NAME\\?|DIV/0!|NUM!|NULL!)");
 
-  /** What is meant as a time on the clock. Words, such as “after school”, are a time too. */
+  /**
+   * Matches text meant as a clock time. Other text, such as “after school”, is also a valid time.
+   */
   private static final Pattern CLOCK =
       Pattern.compile("(\\d{1,2})[:.](\\d{2})(:\\d{2})? ?([ap]m|h|hrs)?", Pattern.CASE_INSENSITIVE);
 
-  /** A column of the file, as the spreadsheet calls it, and what it was taken for. */
+  /** A file column, by spreadsheet letter and heading, and the name of the column it maps to. */
   public record Column(String letter, String heading, String name) {}
 
-  /** What is wrong with one cell, and what mends it. */
+  /** A validation error in one cell, with its remedy. */
   public record Wrong(String cell, String says) {}
 
-  /** The table in which most of the columns are found. */
+  /** Parses the table with the most matching columns. */
   public static ReadChronology of(List<SheetTable> tables, Field asked, LocalDate today)
       throws UnreadableList {
     record Found(SheetTable table, Headings headings) {}
@@ -125,7 +127,10 @@ public record ReadChronology(
           wrong);
     }
 
-    /** Headings may stand again on each page, and other columns go on below the last entry. */
+    /**
+     * Excludes header rows repeated on each page and rows that have values only in unmapped
+     * columns.
+     */
     private boolean isEntry(SheetTable.Row row, SheetTable.Row head) {
       return !row.cells().equals(head.cells())
           && headings.columns().keySet().stream()
@@ -133,7 +138,10 @@ public record ReadChronology(
               .anyMatch(cell -> !cell.isEmpty() && !NO_RESULT.matcher(cell).matches());
     }
 
-    /** Whether the reading stopped where there were still entries, so that more may follow. */
+    /**
+     * Returns whether reading hit the row limit while there were still entries, so that more may
+     * follow.
+     */
     private boolean isCut(List<SheetTable.Row> rows, SheetTable.Row head) {
       return rows.size() >= SheetFile.MOST_ROWS
           && rows.subList(Chronology.MOST, rows.size()).stream()
@@ -189,7 +197,10 @@ public record ReadChronology(
       return entry;
     }
 
-    /** A slip of the keys would put the entry in the wrong place of the merged chronology. */
+    /**
+     * Rejects future dates and invalid times, because a typo would misplace the entry in the merged
+     * chronology.
+     */
     private Optional<String> cannotBe(Field field, Value value) {
       String said = "“" + value.words() + "”";
       if (value.knownDay().filter(day -> day.first().isAfter(today)).isPresent()) {
@@ -203,8 +214,8 @@ public record ReadChronology(
     }
 
     /**
-     * A time, or a doubt, that stands in the cell of the day goes where times go. Where there is no
-     * such column, or it is filled, it stands before what happened: nothing that was typed is lost.
+     * Moves a time or qualifier found in the date cell to the time column. If that column is
+     * missing or filled, prefixes it to the event text so that no input is lost.
      */
     private void besideTheDay(String beside, Map<String, Value> entry) {
       Optional<Field> times =

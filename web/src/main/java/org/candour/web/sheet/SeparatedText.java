@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Text with separators, as spreadsheets save it: CSV, or with tabs. */
+/** Parses delimited text, such as CSV or TSV, as saved by spreadsheet applications. */
 final class SeparatedText {
   private static final Charset EXCEL_IN_ENGLAND = Charset.forName("windows-1252");
 
@@ -23,7 +23,10 @@ final class SeparatedText {
     this.separator = separator;
   }
 
-  /** UTF-8 if it is that, UTF-16 if it says so, and else what Excel saves as CSV in England. */
+  /**
+   * Decodes as UTF-16 if there is a byte order mark for it, otherwise as UTF-8, falling back to
+   * Windows-1252, which Excel uses for CSV in the UK.
+   */
   static String decoded(byte[] bytes) {
     int first = bytes.length > 1 ? ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff) : 0;
     if (first == 0xfffe || first == 0xfeff) {
@@ -38,7 +41,9 @@ final class SeparatedText {
     }
   }
 
-  /** A quotation mark that never closes takes what is left into its cell, as in a spreadsheet. */
+  /**
+   * Parses the rows. An unclosed quote puts the rest of the text in its cell, as in a spreadsheet.
+   */
   static List<SheetTable.Row> rows(String text, char separator) {
     return new SeparatedText(text, separator).read();
   }

@@ -7,16 +7,19 @@ import org.candour.config.defect.OtherFile;
 import org.candour.config.saved.SavedText;
 import org.candour.proof.Octets;
 
-/** A list as somebody saved it: a workbook, or text with separators in any of its encodings. */
+/** Reads an uploaded spreadsheet: an XLSX workbook, or delimited text in any supported encoding. */
 public final class SheetFile {
-  /** The most rows that are read of one table, empty ones left out. */
+  /** Maximum number of non-empty rows read from one table. */
   static final int MOST_ROWS = 5_100;
 
   private static final int OLD_WORKBOOK = 0xD0;
 
   private SheetFile() {}
 
-  /** Every way in which the file can be a table: its sheets, or each separator that it may have. */
+  /**
+   * Returns the candidate tables: one per sheet of a workbook, or one per possible delimiter of a
+   * text file.
+   */
   public static List<SheetTable> read(Octets file) throws UnreadableList {
     byte[] bytes = file.array();
     if (bytes.length == 0) {

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** The rows of one sheet, cell by cell. What is calculated comes as its result. */
+/** Parses the rows of one worksheet. Formula cells yield their stored result. */
 final class SheetRows {
-  /** What a formula comes to that has no result. */
+  /** The value of a formula with no stored result. */
   private static final String NO_RESULT = "#N/A";
 
   private static final Pattern ESCAPED = Pattern.compile("_x([0-9A-Fa-f]{4})_");
@@ -25,7 +25,7 @@ final class SheetRows {
     this.formats = formats;
   }
 
-  /** Says that there are as many rows as anybody wants. */
+  /** Thrown to stop parsing at the row limit. */
   static final class Enough extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -55,8 +55,7 @@ final class SheetRows {
   }
 
   /**
-   * A cell that is merged with those below it counts for each of their rows, as a date does that is
-   * written once for all that happened on that day.
+   * Copies a vertically merged cell into each of its rows, as when one date covers several events.
    */
   private void merge(String[] corners) {
     int column = column(corners[0]);
@@ -103,7 +102,7 @@ final class SheetRows {
     return cells;
   }
 
-  /** Goes on, and says whether this element ends there. */
+  /** Advances the reader and returns whether it is at the end of the named element. */
   private static boolean ends(XMLStreamReader xml, String name) throws XMLStreamException {
     return xml.next() == XMLStreamReader.END_ELEMENT && xml.getLocalName().equals(name);
   }
@@ -131,13 +130,13 @@ final class SheetRows {
           }
           case "is" -> text = text(xml, "is");
           default -> {
-            // what a program keeps for itself
+            // ignore application-specific elements
           }
         }
       }
     }
     if (!reckoned) {
-      return NO_RESULT; // a program wrote the formula and has not worked it out
+      return NO_RESULT; // the formula was saved without being calculated
     }
     return switch (type) {
       case "s" -> texts.get(Integer.parseInt(text.strip()));
@@ -149,7 +148,7 @@ final class SheetRows {
     };
   }
 
-  /** The text below an element, in all its runs, without how it is spoken. */
+  /** Concatenates an element's text runs, excluding phonetic runs. */
   static String text(XMLStreamReader xml, String end) throws XMLStreamException {
     StringBuilder text = new StringBuilder();
     boolean spoken = false;
@@ -166,7 +165,7 @@ final class SheetRows {
     return plain(text.toString());
   }
 
-  /** Signs that XML cannot hold are written by their number. */
+  /** Decodes the {@code _xHHHH_} escapes used for characters that XML cannot contain. */
   private static String plain(String text) {
     return text.contains("_x")
         ? ESCAPED

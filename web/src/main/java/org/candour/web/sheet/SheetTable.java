@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rows of text as they stand in a file.
+ * Rows of text read from a file.
  *
- * @param name of the sheet; empty where the file has no sheets
+ * @param name the sheet name, or empty for a file without sheets
  */
 public record SheetTable(String name, List<Row> rows) {
   public SheetTable {
@@ -14,9 +14,9 @@ public record SheetTable(String name, List<Row> rows) {
   }
 
   /**
-   * One row.
+   * A row of cells.
    *
-   * @param number where it stands, from 1, as the spreadsheet counts
+   * @param number the one-based row number shown in the spreadsheet
    */
   public record Row(int number, List<String> cells) {
     public Row {
@@ -27,7 +27,7 @@ public record SheetTable(String name, List<Row> rows) {
       return column < cells.size() ? cells.get(column) : "";
     }
 
-    /** The same with this text in a column. */
+    /** Returns a copy with one cell replaced. */
     Row with(int column, String text) {
       List<String> all = new ArrayList<>(cells);
       while (all.size() <= column) {
@@ -38,7 +38,7 @@ public record SheetTable(String name, List<Row> rows) {
     }
   }
 
-  /** What a spreadsheet calls a column, counted from 0: A, B, and after Z comes AA. */
+  /** Converts a zero-based column index to letters: A to Z, then AA and so on. */
   static String column(int number) {
     return number < 26
         ? Character.toString('A' + number)

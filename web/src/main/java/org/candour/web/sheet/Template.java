@@ -13,14 +13,13 @@ import org.candour.spreadsheet.ListFile;
 import org.candour.spreadsheet.Spreadsheet;
 
 /**
- * A workbook with the columns of a chronology, empty or with its entries. Every cell is text, so
- * that a day stays as it is typed.
+ * A workbook with the chronology's columns, either blank or filled with entries. All cells are text
+ * so that dates stay as typed.
  */
 public record Template(Field asked, List<Map<String, Value>> entries)
     implements Spreadsheet.Content {
   private static final int EMPTY_ROWS = 200;
 
-  /** The file. */
   public ListFile file() {
     return new ListFile("chronology", this);
   }

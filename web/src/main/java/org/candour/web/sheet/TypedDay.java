@@ -15,11 +15,12 @@ import org.candour.web.form.Dated;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A day as people type it into one cell: 14/1/26, 14 Jan 2026, 14.01.2026, c. March 2025.
+ * A date parsed from free text in one cell, such as 14/1/26, 14 Jan 2026, 14.01.2026 or c. March
+ * 2025.
  *
- * @param value the day, as much of it as is known; empty where there is none
- * @param beside what stands beside the day in the cell: a time, or that it is not sure
- * @param wrong why it cannot be taken, with what mends it; empty where it can
+ * @param value the full or partial date, or empty if there is none
+ * @param beside other text in the cell: a time, or wording that marks the date as approximate
+ * @param wrong the error message with its remedy, or empty if the date is valid
  */
 record TypedDay(Optional<Value> value, String beside, String wrong) {
   private static final String AS = "Write it as 14/1/2026, or the month and year, or the year";
@@ -44,7 +45,7 @@ record TypedDay(Optional<Value> value, String beside, String wrong) {
       Pattern.compile("(\\d{1,2}|[a-z]{3,9})[-/., ]+(\\d{4})|(\\d{4})-(\\d{2})");
   private static final Pattern YEAR = Pattern.compile("\\d{4}");
 
-  /** A reading of what was typed, on this day. */
+  /** Parses the text, using {@code today} to resolve two-digit years. */
   static TypedDay read(String typed, LocalDate today) {
     String said = Typed.stripped(typed).replaceAll("[\\s\\u00a0]+", " ");
     if (said.isEmpty()) {

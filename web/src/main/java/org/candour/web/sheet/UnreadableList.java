@@ -1,6 +1,6 @@
 package org.candour.web.sheet;
 
-/** A file that is no list that can be read, with what to do about it. */
+/** Thrown when a file cannot be read as a spreadsheet. The message tells the user what to do. */
 public final class UnreadableList extends Exception {
   private static final long serialVersionUID = 1;
 
@@ -8,7 +8,7 @@ public final class UnreadableList extends Exception {
     super(says);
   }
 
-  /** In words. */
+  /** Returns the message for the user. */
   public String says() {
     return String.valueOf(getMessage());
   }

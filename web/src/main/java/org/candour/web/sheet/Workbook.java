@@ -12,17 +12,17 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * An Excel workbook (.xlsx), as Excel, LibreOffice, Numbers and Google save it.
+ * Reads an XLSX workbook, as saved by Excel, LibreOffice, Numbers or Google Sheets, within fixed
+ * resource limits.
  *
- * <p>It is written by fastexcel and not read by it: its reader makes room for whichever column a
- * cell names, so that a file of one kilobyte takes all memory, and looks through all array formulas
- * at each cell. Here a file can take no more than it may.
+ * <p>fastexcel is used only for writing. Its reader allocates up to whichever column a cell names,
+ * so a 1 KB file can exhaust memory, and it scans all array formulas for each cell.
  */
 record Workbook(ZipParts parts) {
   static final int MOST_COLUMNS = 60;
   private static final int MOST_SHEETS = 12;
 
-  /** The most characters of shared text that are kept at once. */
+  /** Maximum total characters of shared strings held in memory. */
   private static final int MOST_TEXT = 24 << 20;
 
   private static final XMLInputFactory XML = factory();
@@ -34,14 +34,14 @@ record Workbook(ZipParts parts) {
     return factory;
   }
 
-  /** Reads one part to its end. */
+  /** Handles each start element of a workbook part. */
   private interface Reading {
     void at(XMLStreamReader xml) throws XMLStreamException, UnreadableList;
   }
 
   private record Sheet(String name, String relation) {}
 
-  /** Those sheets that are not hidden. */
+  /** Returns the visible sheets. */
   List<SheetTable> tables() throws UnreadableList {
     List<Sheet> sheets = new ArrayList<>();
     boolean[] from1904 = {false};
@@ -101,7 +101,7 @@ record Workbook(ZipParts parts) {
               }
             }
             default -> {
-              // how cells look
+              // visual styling is ignored
             }
           }
         });
@@ -128,7 +128,7 @@ record Workbook(ZipParts parts) {
     return texts;
   }
 
-  /** Whether there is such a part. Every element in it is read by its beginning. */
+  /** Passes each start element of a part to the handler, and returns whether the part exists. */
   private boolean each(String part, Reading reading) throws UnreadableList {
     Optional<Boolean> read =
         parts.part(
@@ -161,7 +161,7 @@ record Workbook(ZipParts parts) {
     }
   }
 
-  /** By its name alone: the same attribute stands in several namespaces. */
+  /** Looks up an attribute by local name, because its namespace varies. */
   static String attribute(XMLStreamReader xml, String name) {
     for (int i = 0; i < xml.getAttributeCount(); i++) {
       if (xml.getAttributeLocalName(i).equals(name)) {

@@ -13,13 +13,14 @@ import java.util.zip.InflaterInputStream;
 import org.candour.proof.Octets;
 
 /**
- * The parts of a workbook, found by the list at its end: the Java class that reads a zip from its
- * beginning does not take those that are written while they are sent, as ours are. A small file can
- * unpack to more than there is memory, and what it says of itself may be false: so nothing is
- * unpacked but while it is read, and never more than a bound.
+ * Reads the parts of a workbook through the ZIP central directory, because the JDK's {@code
+ * ZipInputStream} rejects some streamed archives, including those this service writes.
+ *
+ * <p>To guard against zip bombs and false declared sizes, a part is inflated only as it is read,
+ * and only up to a limit.
  */
 record ZipParts(Octets zip) {
-  /** The most that is unpacked of one part. */
+  /** Maximum uncompressed bytes per part. */
   private static final long MOST = 100L << 20;
 
   private static final int END = 0x06054b50;
@@ -28,12 +29,11 @@ record ZipParts(Octets zip) {
   private static final int LISTED_LENGTH = 46;
   private static final int HEAD_LENGTH = 30;
 
-  /** Reads one part. */
   interface Reading<T> {
     T read(InputStream part) throws IOException, UnreadableList;
   }
 
-  /** What is read from the part of this name; empty when there is none. */
+  /** Reads the named part, or returns empty if there is none. */
   <T> Optional<T> part(String name, Reading<T> reading) throws UnreadableList {
     Inflater inflater = new Inflater(true);
     try {
@@ -54,7 +54,7 @@ record ZipParts(Octets zip) {
     ByteBuffer all = ByteBuffer.wrap(zip.array()).order(ByteOrder.LITTLE_ENDIAN);
     int end = all.capacity() - END_LENGTH;
     while (end >= 0 && all.getInt(end) != END) {
-      end--; // a comment may follow
+      end--; // an archive comment may follow the end record
     }
     if (end < 0) {
       throw new IOException("it has no list of its parts");
@@ -76,7 +76,7 @@ record ZipParts(Octets zip) {
     int from = head + HEAD_LENGTH + length(all, head + 26) + length(all, head + 28);
     int size = all.getInt(at + 20);
     boolean asItIs = all.getShort(at + 10) == 0;
-    // who unpacks looks one byte further
+    // the inflater reads one byte beyond the compressed data
     InputStream its =
         new ByteArrayInputStream(all.array(), all.arrayOffset() + from, asItIs ? size : size + 1);
     return asItIs ? its : new InflaterInputStream(its, inflater);
@@ -86,7 +86,7 @@ record ZipParts(Octets zip) {
     return Short.toUnsignedInt(all.getShort(at));
   }
 
-  /** Counts what is unpacked. */
+  /** Fails once the uncompressed size limit is exceeded. */
   private static final class Bounded extends FilterInputStream {
     private long left = MOST;
 

@@ -1,6 +1,6 @@
 /**
- * Lists that people keep in a spreadsheet: read as they are saved, and written for them to fill in.
- * Imports the forms of a framework and the words of pages, nothing of a case.
+ * Imports chronologies from spreadsheets (XLSX or CSV) and writes templates to fill in. May depend
+ * on a framework's form definitions and on page text helpers, but not on cases.
  */
 @NullMarked
 package org.candour.web.sheet;

@@ -30,7 +30,9 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.WithoutSignIn;
 import org.jspecify.annotations.Nullable;
 
-/** Leaving for the sign-in of one's own organisation, and coming back from it. */
+/**
+ * Handles the OpenID Connect sign-in flow: the redirect to the provider and the callback from it.
+ */
 @Path("")
 @Controller
 @RequestScoped

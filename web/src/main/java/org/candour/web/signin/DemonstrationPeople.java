@@ -20,8 +20,8 @@ import org.candour.web.shared.WithoutSignIn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invented people of a demonstration as plain text, one a line, for whoever starts it, and
- * tokens for them. Not found where this is no demonstration.
+ * Lists the demo users as plain text, one per line, and issues tokens for them. Responds 404
+ * outside demo mode.
  */
 @Path("sign-in/people")
 @RequestScoped
@@ -30,8 +30,8 @@ public class DemonstrationPeople {
   @Inject Instance<SignIns> issuer;
 
   /**
-   * A token with which a program asks as one of them, for trying the interface out. A real sign-in
-   * issues its own.
+   * Issues an access token for a demo user, for trying out the REST API. In production the OIDC
+   * provider issues tokens.
    */
   @POST
   @Path("token")

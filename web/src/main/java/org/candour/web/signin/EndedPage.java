@@ -6,13 +6,14 @@ import java.util.List;
 import org.candour.signin.SessionLimits;
 
 /**
- * Why a session has ended, and what became of a form that came too late.
+ * View model for the page that explains why a session ended and what happened to a form posted
+ * afterwards.
  *
- * @param idle how long a session lasts without a page being asked for, in words
- * @param longest how long it lasts at all, in words
- * @param kept how long a form is kept, in words
- * @param form {@code kept}, {@code files} where it was and files came with it, {@code lost}, or
- *     empty when none was sent
+ * @param idle the formatted idle timeout
+ * @param longest the formatted maximum session length
+ * @param kept the formatted retention period of a saved form
+ * @param form {@code kept}, {@code files} if it was saved without its files, {@code lost}, or empty
+ *     if no form was posted
  */
 public record EndedPage(String idle, String longest, String kept, String to, String form) {
   static EndedPage of(SessionLimits limits, String to, String form) {

@@ -3,7 +3,7 @@ package org.candour.web.signin;
 import java.util.List;
 import org.candour.edge.NotSignedIn.Why;
 
-/** What is said to somebody who was not signed in, and whether trying again may help. */
+/** View model for a failed sign-in, with advice on whether to retry. */
 public record FailedPage(int status, String title, List<String> paragraphs) {
   static FailedPage of(Why why) {
     return switch (why) {

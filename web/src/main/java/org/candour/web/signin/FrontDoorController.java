@@ -26,8 +26,8 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
 /**
- * The front door: straight to work for those who serve one partnership, a choice for the others.
- * Whoever was in the middle of something when their session ended is offered that first.
+ * Handles the home page. Redirects a user with one partnership to its work list and shows other
+ * users a choice. Any form saved when the user's session ended is offered first.
  */
 @Path("")
 @Controller
@@ -65,10 +65,10 @@ public class FrontDoorController {
   }
 
   /**
-   * Where somebody may go.
+   * The destinations available to the user.
    *
-   * @param scrutinises whether they may compare partnerships
-   * @param operates whether they open and close partnerships
+   * @param scrutinises whether the user may compare partnerships
+   * @param operates whether the user is an operator, who opens and closes partnerships
    */
   public record Choices(List<Link> partnerships, boolean scrutinises, boolean operates) {}
 

@@ -24,8 +24,8 @@ import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers what somebody had written when their session ended, to them and in their browser only:
- * continue with it, or throw it away.
+ * Offers the forms saved when a session ended, to resume or discard. They are visible only to the
+ * same user in the same browser.
  */
 @Path("kept")
 @Controller

@@ -9,22 +9,28 @@ import org.candour.time.Civil;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.KeptHere;
 
-/** What was kept for somebody, and where to go on without it. */
+/** View model listing the user's saved forms, with the URL for continuing without them. */
 public record KeptPage(List<Kept> forms, String to) {
-  /** These say which of several forms on one address it was. They are choices, never text. */
+  /**
+   * Fields copied to the query string to select one of several forms at a URL. They hold choices,
+   * never free text.
+   */
   private static final List<String> CHOICES = List.of("option", "basis", "field", "replaces", "to");
 
-  /** On this page they say which text it was. Elsewhere somebody may have typed them. */
+  /**
+   * On this page, the {@code WHICH_TEXT} fields identify the text being edited. Elsewhere they may
+   * hold user input, which must stay out of URLs.
+   */
   private static final String TEXTS = "/policy/draft/text";
 
   private static final List<String> WHICH_TEXT = List.of("what", "part");
 
   /**
-   * One form.
+   * A saved form.
    *
-   * @param href the page it is on, with what was written filled in
-   * @param texts what was written, to be read and copied
-   * @param files what files were called that came with it, and are to be chosen again
+   * @param href the URL of its page with the input restored
+   * @param texts the free text entered, for the user to read and copy
+   * @param files the names of uploaded files, which must be selected again
    */
   public record Kept(
       String partnership,

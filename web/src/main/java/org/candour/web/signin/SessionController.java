@@ -19,13 +19,16 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.WithoutSignIn;
 import org.jspecify.annotations.Nullable;
 
-/** How a session ends: by signing out, here and at the sign-in, or by a limit. */
+/** Handles the end of a session: sign-out, both locally and at the OIDC provider, and expiry. */
 @Path("")
 @Controller
 @RequestScoped
 @WithoutSignIn
 public class SessionController {
-  /** Not cookies: those of the sign-in, which may lie on the same site, are needed to end there. */
+  /**
+   * Value of the {@code Clear-Site-Data} header. Excludes cookies, because the provider may be on
+   * the same site and needs its own to sign the user out.
+   */
   private static final String KEPT_BY_THE_BROWSER = "\"cache\", \"storage\"";
 
   @Inject Broker broker;
@@ -34,8 +37,9 @@ public class SessionController {
   @Inject Pages pages;
 
   /**
-   * Ends the session here at once, then sends the browser to end it there. The page in between is
-   * no form's answer, since a form may lead to this service only.
+   * Ends the local session, then sends the browser to the provider's logout URL. Uses an
+   * intermediate page because the CSP {@code form-action} directive blocks a redirect to another
+   * origin.
    */
   @POST
   @Path("sign-out")

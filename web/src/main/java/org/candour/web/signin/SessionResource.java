@@ -21,8 +21,8 @@ import org.candour.web.shared.WithoutSignIn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For the script of a page: the seconds that are left of the session, 0 once it has ended. Asking
- * is not using; to go on using it is another matter.
+ * Tells page scripts how many seconds of the session remain, or 0 once it has ended. A GET does not
+ * count as activity; a POST extends the session.
  */
 @Path("session")
 @RequestScoped
@@ -38,7 +38,10 @@ public class SessionResource {
     return Long.toString(SessionNote.of(request, limits, now.ofSessions()).left());
   }
 
-  /** To ask by a form is to use it: the end has been put off already, as by any page. */
+  /**
+   * Keeps the session alive. Like any page request, the POST has already extended it before
+   * reaching this method.
+   */
   @POST
   @Produces(MediaType.TEXT_PLAIN)
   public String goOn(

@@ -15,15 +15,15 @@ import org.candour.tenancy.PersonId;
 import org.candour.web.shared.CsrfCookie;
 import org.candour.web.shared.KeptHere;
 
-/** How a session begins and ends in a browser, however somebody showed who they are. */
+/** Starts and ends browser sessions, regardless of how the user authenticated. */
 @ApplicationScoped
 public class Sessioning {
   @Inject Sessions sessions;
   @Inject KeptHere kept;
 
   /**
-   * Signs somebody in: a new session with a secret that was never used, the one before it ended.
-   * Pages that somebody else left open in this browser can no longer be sent.
+   * Ends any previous session and starts one with a fresh secret, which prevents session fixation.
+   * If the user has changed, clears the CSRF cookie so that forms left open cannot be submitted.
    */
   Response.ResponseBuilder begin(
       HttpServletRequest request, PersonId person, Optional<String> ticket, String to) {
@@ -41,7 +41,9 @@ public class Sessioning {
         : answer.header(HttpHeaders.SET_COOKIE, CsrfCookie.ofThisService().forgotten());
   }
 
-  /** Signs out here, and gives what is needed to sign out at the sign-in too. */
+  /**
+   * Ends the local session and returns the ticket, if any, needed to sign out at the OIDC provider.
+   */
   Optional<String> end(HttpServletRequest request) {
     return SessionCookie.in(request).flatMap(sessions::end);
   }

@@ -21,7 +21,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** Where somebody is signed in, for them alone, and ending it elsewhere. */
+/** Lists the user's own active sessions and lets them end the others. */
 @Path("sessions")
 @Controller
 @RequestScoped
@@ -42,7 +42,10 @@ public class SessionsController {
         SessionsPage.of(all));
   }
 
-  /** One that has ended meanwhile is as good as one that is ended now. */
+  /**
+   * Ends one other session, or all of them if none is named. A session that has already ended
+   * counts as success.
+   */
   @POST
   public Response end(
       @FormParam("which") @Nullable String which, @Context HttpServletRequest request) {

@@ -5,12 +5,11 @@ import org.candour.signin.SignedIn;
 import org.candour.time.Civil;
 
 /**
- * Where somebody is signed in.
+ * View model listing the user's active sessions.
  *
- * @param elsewhere whether there is any but the one that asks
+ * @param elsewhere whether there are sessions other than the current one
  */
 public record SessionsPage(List<Line> lines, boolean elsewhere) {
-  /** One session. */
   public record Line(String handle, String since, String seen, boolean here) {}
 
   static SessionsPage of(List<SignedIn> all) {

@@ -26,7 +26,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.WithoutSignIn;
 import org.jspecify.annotations.Nullable;
 
-/** The page to sign in on, and in a demonstration the signing in as somebody invented. */
+/** Serves the sign-in page and, in demo mode, signs in as a demo user. */
 @Path("")
 @Controller
 @RequestScoped

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import org.candour.edge.SignIns.Person;
 
 /**
- * The invented people by partnership, and where to go after signing in.
+ * View model for the sign-in page: the demo users by partnership and the URL to return to.
  *
- * @param broker whether people sign in with the accounts of their organisations
+ * @param broker whether sign-in through an OIDC provider is configured
  */
 public record SignInPage(List<Group> groups, String to, boolean broker) {
-  /** The people of one partnership. */
+  /** The demo users of one partnership. */
   public record Group(String id, String name, List<Person> people) {}
 
   static SignInPage of(List<Person> people, String to, boolean broker) {

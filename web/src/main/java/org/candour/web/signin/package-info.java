@@ -1,6 +1,6 @@
 /**
- * Signing in and out, what a session leaves behind, choosing a partnership. Imports shared,
- * casework, the sessions and the sign-ins.
+ * Pages for signing in and out, session expiry, saved forms and choosing a partnership. May depend
+ * on shared web code, application services, sessions and authentication.
  */
 @NullMarked
 package org.candour.web.signin;

@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.candour.proof.Octets;
 
 /**
- * A file that somebody chose in a form.
+ * A file uploaded with a form.
  *
- * @param name what it is called where it came from
- * @param tooLarge whether there was more of it than its address takes; then nothing of it is kept
+ * @param name the file name given by the browser
+ * @param tooLarge whether it exceeded the endpoint's limit, in which case the content is empty
  */
 public record ChosenFile(String name, Octets content, boolean tooLarge) {
   static final String OF_REQUEST = "org.candour.web.file";
 
-  /** The file of this request; empty where nobody chose one. */
+  /** Returns the request's file, or empty if the user selected none. */
   public static Optional<ChosenFile> of(HttpServletRequest request) {
     return request.getAttribute(OF_REQUEST) instanceof ChosenFile file
         ? Optional.of(file).filter(its -> !its.name().isEmpty())

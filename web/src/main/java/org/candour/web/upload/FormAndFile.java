@@ -12,18 +12,18 @@ import org.candour.edge.LongBody;
 import org.candour.proof.Octets;
 
 /**
- * A form and the one file in it, which stands last.
+ * A parsed multipart form with at most one file, which must be the last part.
  *
- * @param form everything but the file, written as a form without one
+ * @param form the other fields, URL-encoded
  */
 record FormAndFile(String form, Optional<ChosenFile> file) {
   private static final int LONGEST_FIELD = 4000;
   private static final int MOST_FIELDS = 50;
 
   /**
-   * Reads one.
+   * Parses a multipart body.
    *
-   * @param most how many bytes the file may have; of a larger one nothing is kept
+   * @param most the maximum file size in bytes; the content of a larger file is discarded
    */
   static FormAndFile of(InputStream body, String boundary, int most) throws IOException {
     FormParts parts = new FormParts(body, boundary);

@@ -17,9 +17,9 @@ import org.candour.edge.LongBody;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the file out of a form, for those who have signed in, before the form's token is checked:
- * from there on it is a form as any other. A file that is too large is left out and said to be, so
- * that its page can answer in its own words.
+ * Extracts the file from a multipart form and passes on the other fields as a URL-encoded form.
+ * Runs after authentication and before the CSRF check. An oversized file is dropped and flagged, so
+ * that the page can show its own error.
  */
 @Provider
 @Priority(FormWithFile.BEFORE_THE_TOKEN_IS_CHECKED)
@@ -34,7 +34,7 @@ public class FormWithFile implements ContainerRequestFilter {
   public void filter(ContainerRequestContext request) {
     MediaType type = request.getMediaType();
     if (!takesFile() || type == null || !type.isCompatible(MediaType.MULTIPART_FORM_DATA_TYPE)) {
-      return; // any other form with a file is refused when its token is looked for
+      return; // the CSRF check rejects multipart forms at other endpoints
     }
     FormAndFile sent = read(request, type.getParameters().getOrDefault("boundary", ""));
     sent.file().ifPresent(file -> request.setProperty(ChosenFile.OF_REQUEST, file));

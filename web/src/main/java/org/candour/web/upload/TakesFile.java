@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** This address takes a form with a file in it. Any other refuses one. */
+/** Marks an endpoint that accepts a form with a file upload. Other endpoints reject one. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface TakesFile {}

@@ -1,6 +1,6 @@
 /**
- * Files that come with a form. What the form says besides reaches its page as that of any other
- * form. May import the edge and octets only.
+ * File uploads in page forms. The other fields reach the controller as an ordinary URL-encoded
+ * form. May depend only on HTTP infrastructure and byte strings.
  */
 @NullMarked
 package org.candour.web.upload;

@@ -33,7 +33,7 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** The work list: what is due, soonest first. It opens on what whoever looks owes. */
+/** Serves the work list: what is due, soonest first. Shows the user's own tasks by default. */
 @Path("p/{partnership}/work")
 @Controller
 @RequestScoped
@@ -62,7 +62,7 @@ public class WorkController {
             .leaving(left(caller)));
   }
 
-  /** What waits for whoever looks, beside what is due. */
+  /** Returns links to items that need the user's attention besides deadlines. */
   private List<Link> left(Caller caller) {
     return Stream.of(
             accounts(caller),
@@ -91,7 +91,7 @@ public class WorkController {
                 Addresses.of("p", caller.who().partnership().value(), "people") + "#accounts"));
   }
 
-  /** Minutes to confirm, and those that came back to be changed. */
+  /** Links to minutes awaiting confirmation or returned for changes. */
   private List<Link> minutes(Caller caller) {
     return casework.minutes().waiting(caller.who()).stream()
         .map(
@@ -108,7 +108,7 @@ public class WorkController {
         .toList();
   }
 
-  /** Answers of an agency to which a manager is to agree, for both of them. */
+  /** Links to agency returns in manager approval, shown to both the author and the manager. */
   private List<Link> words(Caller caller) {
     return casework.returns().words(caller.who()).stream()
         .map(
@@ -121,7 +121,7 @@ public class WorkController {
         .toList();
   }
 
-  /** A draft that was returned, for those who wrote in it, until it is sent again. */
+  /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
   private List<Link> returned(Caller caller) {
     return (caller.runs() ? casework.drafts().open(caller.who()) : Optional.<DraftView>empty())
         .filter(draft -> draft.isBy(caller.who().person())).stream()
@@ -134,7 +134,10 @@ public class WorkController {
             .toList();
   }
 
-  /** Versions of theirs that have the changes of one that was withdrawn, until their day. */
+  /**
+   * Links to policy versions, not yet in force, that still contain the changes of a withdrawn
+   * version.
+   */
   private List<Link> kept(Caller caller) {
     return casework.versions().toLookAt(caller.who()).stream()
         .map(
@@ -174,7 +177,7 @@ public class WorkController {
                 Addresses.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
   }
 
-  /** What the policy leaves to a partnership that began with a template, while anything is. */
+  /** Links to the remaining setup tasks of a partnership that started from a template. */
   private List<Link> policy(Caller caller) {
     int open =
         (caller.runs() ? casework.left().of(caller.who()) : Optional.<LeftToThem>empty())

@@ -13,10 +13,11 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
 
 /**
- * The work list as its page shows it.
+ * View model for the work list.
  *
- * @param toApprove the version of the policy that waits for whoever looks; without words for none
- * @param sheet where the list is had as a spreadsheet
+ * @param toApprove the policy version awaiting the user's approval; its text is empty if there is
+ *     none
+ * @param sheet the URL of the spreadsheet export
  */
 public record WorkPage(
     List<Card> cards,
@@ -30,19 +31,19 @@ public record WorkPage(
     List<Link> policy,
     String sheet) {
   /**
-   * A meeting of which whoever looks has not said whether its record is right.
+   * A meeting record that the user has yet to confirm or dispute.
    *
-   * @param waits whether it counts only once it is confirmed
+   * @param waits whether it takes effect only once confirmed
    */
   public record ToConfirm(String reference, String href, String recorded, boolean waits) {}
 
-  /** A request to open a case that waits for an answer. */
+  /** A pending request for access to a case. */
   public record Request(String reference, String href, String name, String asked) {}
 
-  /** A figure on top, which leads to what it counts. */
+  /** A summary count above the list, linked to the items it counts. */
   public record Card(String figure, String label, String look, String href, boolean active) {}
 
-  /** Something due. */
+  /** A task that is due. */
   public record Row(
       String name,
       String reference,
@@ -55,20 +56,20 @@ public record WorkPage(
       boolean mine,
       String nobody) {}
 
-  /** A meeting ahead. */
+  /** An upcoming meeting. */
   public record Meeting(String body, String href, String when, String items) {}
 
-  /** Whether it shows only what whoever looks owes. */
+  /** Returns whether the list shows only the user's own tasks. */
   public boolean mine() {
     return whose.get(0).active();
   }
 
-  /** Where everybody's work is. */
+  /** Returns the URL of the list of all users' tasks. */
   public String everybodys() {
     return whose.get(1).href();
   }
 
-  /** The same with what the policy leaves to those who run the partnership. */
+  /** Returns a copy with these links to other items needing attention. */
   WorkPage leaving(List<Link> open) {
     return new WorkPage(
         cards, whose, rows, pager, meetings, requests, toConfirm, toApprove, open, sheet);
@@ -115,7 +116,7 @@ public record WorkPage(
         one.waits());
   }
 
-  /** The address of a part of the work list. */
+  /** Returns the URL of a filtered work list. */
   private static String work(String base, boolean mine, Due due) {
     return base + "/work" + asked(mine, due);
   }
@@ -165,7 +166,7 @@ public record WorkPage(
         row.nobody().orElse(""));
   }
 
-  /** The case, with the initials of whom it is about. */
+  /** Returns the case title with its reference and the subject's initials. */
   private static String title(Lists.WorkRow row) {
     String title =
         row.reference().isEmpty() || row.title().contains(row.reference())
@@ -185,7 +186,10 @@ public record WorkPage(
         .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now));
   }
 
-  /** To where it is done in its case; for what comes round outside any, to the body or the duty. */
+  /**
+   * Links to the task in its case or, for a recurring obligation outside any case, to the body or
+   * duty.
+   */
   private static String href(Lists.WorkRow row, String base) {
     return base
         + row.outside()

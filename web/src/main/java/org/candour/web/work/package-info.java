@@ -1,4 +1,4 @@
-/** The work list. Imports shared and casework. */
+/** The work list pages. May depend on shared web code and application services. */
 @NullMarked
 package org.candour.web.work;
 

@@ -26,7 +26,7 @@ import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The pages about who may open a case")
+@DisplayName("The case access pages")
 class AccessPagesTest {
   private static final Caller DESK = Scenes.all().findFirst().orElseThrow().caller();
 

@@ -44,7 +44,7 @@ class ActionPagesTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 3, 16);
   private static final LocalDate LAST = LocalDate.of(2026, 3, 30);
 
-  /** A case of a review in which a duty comes right after a step, and tells somebody. */
+  /** Finds a case whose review has a notifying duty directly after a step. */
   private static Scenes scenes() {
     return Scenes.all().filter(its -> from(its).isPresent()).findFirst().orElseThrow();
   }

@@ -53,7 +53,10 @@ class CalendarPagesTest {
     return Scenes.all().findFirst().orElseThrow();
   }
 
-  /** Ahead and past; one that waits to be closed; one that waits to be open again. */
+  /**
+   * Builds a journal with future and past closures, one awaiting approval and one awaiting
+   * reopening.
+   */
   private static List<Entry> journal() {
     List<Entry> journal = new ArrayList<>();
     add(journal, closed(5), true);

@@ -25,7 +25,7 @@ import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The page of other programs")
+@DisplayName("The webhooks page")
 class CallbacksPageTest {
   private static final Scenes SCENES = Scenes.all().findFirst().orElseThrow();
   private static final CallbackSecret SECRET = new CallbackSecret(Octets.of(new byte[32]));

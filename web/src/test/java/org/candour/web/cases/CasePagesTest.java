@@ -49,7 +49,7 @@ class CasePagesTest {
     assertEquals(scenes.anyDone(), further.contains("What has been done"), further);
   }
 
-  /** Mails, work lists and programs lead to these, since before it was one screen. */
+  /** Emails, work lists and API clients link to these anchors. */
   @ParameterizedTest
   @MethodSource("org.candour.web.Scenes#all")
   void keep_the_places_that_a_link_may_lead_to(Scenes scenes) {
@@ -120,7 +120,7 @@ class CasePagesTest {
     assertTrue(html.contains("/readings?page=2"), html);
   }
 
-  /** What the page says of the paper of this name. */
+  /** Returns the page's text about the paper with this name. */
   private static String line(String name, String page) {
     int from = page.lastIndexOf("<li>", page.indexOf(">" + name + "<"));
     return page.substring(from, page.indexOf("</li>", from));
@@ -166,7 +166,9 @@ class CasePagesTest {
     return restricted().findFirst().orElseThrow();
   }
 
-  /** Those whose first paper is not for everybody for whom the case opens. */
+  /**
+   * Returns the cases whose first paper is restricted to some of the users who can access the case.
+   */
   private static Stream<Scenes> restricted() {
     return Scenes.all()
         .filter(
@@ -317,7 +319,7 @@ class CasePagesTest {
         view.tag());
   }
 
-  /** A scene with a decision for which a body has to meet, and the words that ask for that. */
+  /** A case with a decision that needs a meeting, and the text that prompts for it. */
   private record ToMeet(Scenes scenes, Step.Decision step) {
     String asked() {
       return "Set the meeting for: " + step.name().replace("'", "&#39;") + "<";

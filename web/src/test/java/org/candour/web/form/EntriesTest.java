@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A form that asks of each of several")
+@DisplayName("A form with a repeating group")
 class EntriesTest {
   private static final Field NAME =
       new Field("name", "Name", Optional.empty(), FieldKind.TEXT, List.of(), true);

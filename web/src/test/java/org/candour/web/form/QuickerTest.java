@@ -15,7 +15,7 @@ import org.candour.web.cases.CaseHead;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A form for what was done meanwhile")
+@DisplayName("A form for a step that was done in the meantime")
 class QuickerTest {
   private static final StepOf STEP = new StepOf("", "told");
 

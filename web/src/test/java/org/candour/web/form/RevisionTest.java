@@ -45,7 +45,7 @@ class RevisionTest {
           field("name", FieldKind.TEXT),
           HOUSEHOLD);
 
-  /** With seconds, which no page shows, and line breaks as another program writes them. */
+  /** Includes seconds, which no page shows, and line breaks as an API client writes them. */
   private static final Map<String, Value> STORED =
       Map.of(
           "born", day(2019, 3, 4),
@@ -62,7 +62,7 @@ class RevisionTest {
     return new Value.Moment(new On(LocalDate.of(year, month, day)));
   }
 
-  /** The page of these answers as a browser sends it, with these fields changed. */
+  /** Returns the form data that a browser submits for these answers, with these fields changed. */
   private static Submitted sent(Map<String, Value> shown, String... changed) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     form.putAll(FormFilling.with("fact-", FIELDS, shown).fields());

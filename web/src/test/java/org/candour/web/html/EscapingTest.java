@@ -20,7 +20,7 @@ class EscapingTest {
   private static final String NASTY = "<b>&'\"";
   private static final String ESCAPED = "&lt;b&gt;&amp;&#39;&quot;";
 
-  /** A record as templates see them. */
+  /** A record for the test templates to read. */
   public record Named(String name, List<String> parts) {}
 
   private static String render(String template) {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("Attendance as a form says it")
+@DisplayName("Attendance submitted in a form")
 class AttendanceTest {
-  /** Those in which a body decides something. */
+  /** Returns the cases in which a body makes a decision. */
   static Stream<Scenes> met() {
     return Scenes.all().filter(scenes -> !scenes.goOn().decidedByBodies().isEmpty());
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("The page of a version and the running cases")
+@DisplayName("The page for migrating open cases to a version")
 class MovesPageTest {
   private static final Scenes SCENES = Scenes.all().findFirst().orElseThrow();
 

@@ -19,7 +19,7 @@ import org.candour.web.form.Submitted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The page of one's own notes")
+@DisplayName("The private notes page")
 class OwnNotesPageTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 3, 16);
   private static final OwnNote TASK =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("The pages of whoever runs the service")
+@DisplayName("The operator pages")
 class OperatorPagesTest {
   private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
 
@@ -49,7 +49,7 @@ class OperatorPagesTest {
     assertFalse(html.contains("/three/link"), html);
   }
 
-  /** Only an open link can be used; every other one says what to do. */
+  /** Only an open link can be used; the page for any other status explains what to do. */
   @ParameterizedTest
   @EnumSource(Standing.class)
   void say_what_to_do_with_each_link(Standing standing) {

@@ -57,7 +57,8 @@ class PeoplePagesTest {
   private static final String NAME = "Ann <script> O'Hara";
 
   /**
-   * Ann holds the first post, held the second, and is to hold the first seat; Ben was a mistake.
+   * Ann holds the first post, used to hold the second and will hold the first seat. Ben's
+   * appointment was a mistake.
    */
   private static List<Entry> journal(Framework framework) {
     List<Entry> journal = new ArrayList<>();

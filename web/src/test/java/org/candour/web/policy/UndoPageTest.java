@@ -30,7 +30,7 @@ class UndoPageTest {
   private static final PersonId BEN = new PersonId("ben");
   private static final Instant NOW = Instant.parse("2026-01-14T10:00:00Z");
 
-  /** The text with another limit each time. */
+  /** Returns the policy text with a different limit for each revision. */
   private static PolicyText text(int revision) {
     String first = new String(Catalogue.text(Catalogue.example()), StandardCharsets.UTF_8);
     assertTrue(first.contains("within: 30 days"));

@@ -15,7 +15,7 @@ import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The page of what was refused")
+@DisplayName("The refusal log page")
 class RefusalsPageTest {
   private static final Scenes SCENES = Scenes.all().findFirst().orElseThrow();
   private static final Rule RULE = SCENES.framework.rules().values().iterator().next();

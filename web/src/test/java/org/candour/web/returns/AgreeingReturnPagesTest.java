@@ -20,7 +20,7 @@ import org.candour.web.form.Submitted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The page of a return to which a manager agrees first")
+@DisplayName("The page of a return that needs a manager's approval")
 class AgreeingReturnPagesTest {
   private static Optional<StepStanding> step(CaseView view) {
     return view.assessment().reviews().get(0).steps().stream()
@@ -28,7 +28,7 @@ class AgreeingReturnPagesTest {
         .findFirst();
   }
 
-  /** The page of a return, as if its policy had somebody agree. */
+  /** Renders the page of a return as if its policy required approval. */
   private static String page(ManagersWord word) throws ReflectiveOperationException {
     CaseView view =
         Scenes.all()

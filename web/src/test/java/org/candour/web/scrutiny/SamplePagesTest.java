@@ -67,7 +67,7 @@ class SamplePagesTest {
         Optional.of(population));
   }
 
-  /** The first of the cases have no note, one note, two notes and so on. */
+  /** The first cases have no notes, one note, two notes and so on. */
   private static SampleView sample(int drawn, int population, Repeated again) {
     return new SampleView(
         row(7, population),

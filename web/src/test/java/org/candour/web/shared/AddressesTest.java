@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An address")
+@DisplayName("A URL")
 class AddressesTest {
   @Test
   void is_gone_on_to_when_it_is_a_plain_path_of_ours() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A form that was sent too late")
+@DisplayName("A form submitted after the session expired")
 class RefilledFormTest {
   private static final String PAGE =
       """
@@ -110,7 +110,7 @@ class RefilledFormTest {
           form.fields());
     }
 
-    /** As a browser sends it. */
+    /** Builds a multipart body as a browser sends it. */
     private static FormParts withFile(String token, String name) throws IOException {
       String body =
           "--x\r\nContent-Disposition: form-data; name=\"csrf\"\r\n\r\n"

@@ -6,13 +6,13 @@ import java.util.Map;
 import org.candour.signin.KeptForm;
 import org.candour.tenancy.PartnershipId;
 
-/** Fills a page in, for tests of forms in other folders. */
+/** Refills a page with submitted values, for form tests in other packages. */
 public final class Refills {
   private static final Instant NOW = Instant.parse("2026-03-16T10:00:00Z");
 
   private Refills() {}
 
-  /** The page with what was sent to that address filled in. */
+  /** Returns the page with the values that were submitted to that URL filled in. */
   public static String page(String page, String address, Map<String, List<String>> sent) {
     return RefilledForm.of(page, form(address, sent)).page();
   }

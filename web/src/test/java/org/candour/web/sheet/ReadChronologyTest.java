@@ -239,7 +239,7 @@ class ReadChronologyTest {
     }
   }
 
-  /** A workbook with one sheet of these rows, and what follows them. */
+  /** Builds a one-sheet workbook from the XML of its rows and whatever follows them. */
   private static byte[] workbook(String sheet) throws IOException {
     return zip(
         Map.of(

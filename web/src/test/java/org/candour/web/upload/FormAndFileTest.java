@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class FormAndFileTest {
   private static final String LINE = "----WebKitFormBoundary7MA4YWxkTrZu0gW";
 
-  /** A field, a file with every byte there is, and a field behind it. */
+  /** Builds a multipart form with a field, the given file and a second field. */
   private static byte[] form(byte[] file) {
     ByteArrayOutputStream form = new ByteArrayOutputStream();
     form.writeBytes(

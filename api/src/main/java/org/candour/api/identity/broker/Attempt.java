@@ -11,11 +11,13 @@ import org.candour.casework.secret.Secret;
 import org.candour.edge.PublicAddress;
 
 /**
- * One attempt to sign in. State, nonce and code verifier follow from one secret in a cookie of this
- * browser, so nothing is kept here of somebody who is only on their way. Each attempt has a cookie
- * of its own, so that two windows do not take each other's.
+ * A sign-in attempt in progress.
  *
- * @param to the page to go on to after it
+ * <p>State, nonce and PKCE verifier are derived from one secret in a browser cookie, so the server
+ * stores nothing for an unfinished sign-in. Each attempt has its own cookie, so that two windows do
+ * not interfere.
+ *
+ * @param to the page to open afterwards
  */
 record Attempt(Secret secret, String to) {
   private static final String NAME = "candour-door-";
@@ -26,7 +28,7 @@ record Attempt(Secret secret, String to) {
     return new Attempt(Secret.made(), to);
   }
 
-  /** The attempt that this state belongs to, if this browser began it. */
+  /** Returns the attempt with this state, if this browser started it. */
   static Optional<Attempt> of(State state, Map<String, String> cookies, PublicAddress address) {
     return Optional.ofNullable(cookies.get(name(state, address)))
         .flatMap(Attempt::read)
@@ -45,14 +47,14 @@ record Attempt(Secret secret, String to) {
     return new CodeVerifier(text("verifier"));
   }
 
-  /** The cookie that this browser is known by when it comes back. */
+  /** Returns the {@code Set-Cookie} value that identifies the attempt when the browser returns. */
   String cookie(PublicAddress address) {
     String goingTo =
         Base64.getUrlEncoder().withoutPadding().encodeToString(to.getBytes(StandardCharsets.UTF_8));
     return set(secret.words() + "." + goingTo, SECONDS, address);
   }
 
-  /** The cookie that takes it away again. */
+  /** Returns the {@code Set-Cookie} value that deletes the cookie. */
   String forgotten(PublicAddress address) {
     return set("", 0, address);
   }

@@ -8,18 +8,22 @@ import org.candour.signin.SessionLimits;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * What the operator says of the sign-in.
+ * The operator's OpenID Connect settings.
  *
- * @param issuer whose discovery document is read, the same whose tokens programs bring
- * @param client this service as the issuer knows it
- * @param back where people come back to
- * @param signedOut where they come back to once they have signed out there
- * @param fresh how long ago somebody may have shown who they are: the sign-in asks again after it
+ * @param issuer the issuer used for discovery, which also issues API clients' tokens
+ * @param client this service's client ID
+ * @param back the redirect URI after sign-in
+ * @param signedOut the redirect URI after sign-out at the provider
+ * @param fresh the maximum authentication age ({@code max_age}), after which the provider
+ *     authenticates the user again
  */
 record BrokerSettings(
     String issuer, String client, String secret, URI back, URI signedOut, Duration fresh) {
 
-  /** Nothing where pages have no sign-in: a demonstration, or a service for programs only. */
+  /**
+   * Reads the settings. Returns empty if no client is configured, as in a demo or an API-only
+   * deployment.
+   */
   static Optional<BrokerSettings> by(Config config, PublicAddress address, SessionLimits limits) {
     Optional<String> client = config.getOptionalValue("candour.sign-in.client", String.class);
     if (client.isEmpty()) {

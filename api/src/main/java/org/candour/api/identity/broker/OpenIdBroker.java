@@ -35,13 +35,15 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sign-in of the organisations by OpenID Connect: authorization code flow with PKCE (S256),
- * state and nonce. The issuer's discovery document is read when somebody first signs in, so that
- * this service starts while the sign-in is away, and is read again until it is there.
+ * Signs users in with OpenID Connect: the authorisation code flow with PKCE (S256), state and
+ * nonce.
+ *
+ * <p>Discovery runs at the first sign-in and is retried until it succeeds, so the service can start
+ * while the provider is unavailable.
  */
 @ApplicationScoped
 public class OpenIdBroker implements Broker {
-  /** How far the two clocks may be apart, and how long a code may take. */
+  /** Allowance for clock skew and for the time taken to redeem the code. */
   private static final Duration LEEWAY = Duration.ofMinutes(2);
 
   private final PublicAddress address;
@@ -49,7 +51,7 @@ public class OpenIdBroker implements Broker {
   private final InstantSource clock;
   private volatile @Nullable Provider provider;
 
-  /** For the container's proxy only. */
+  /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
   protected OpenIdBroker() {
     this.address = null;
@@ -57,7 +59,6 @@ public class OpenIdBroker implements Broker {
     this.clock = null;
   }
 
-  /** The broker that these settings name. */
   @Inject
   public OpenIdBroker(Config config, SessionLimits limits, InstantSource clock) {
     this(
@@ -152,7 +153,9 @@ public class OpenIdBroker implements Broker {
     }
   }
 
-  /** The code, if the answer is from our issuer and says yes. */
+  /**
+   * Returns the authorisation code if the response is successful and from the configured issuer.
+   */
   private AuthorizationCode code(AuthorizationResponse answer) throws NotSignedIn {
     boolean ours =
         answer.getIssuer() == null
@@ -172,7 +175,10 @@ public class OpenIdBroker implements Broker {
     return code;
   }
 
-  /** A sign-in there that is older than asked for would make the limits here worth nothing. */
+  /**
+   * Rejects an authentication older than {@code max_age}, which would defeat the local session
+   * timeouts.
+   */
   private void demandFresh(IDTokenClaimsSet claims) throws NotSignedIn {
     Instant since = clock.instant().minus(told().fresh()).minus(LEEWAY);
     if (claims.getAuthenticationTime() == null

@@ -32,12 +32,14 @@ import org.candour.edge.NotSignedIn;
 import org.candour.edge.NotSignedIn.Why;
 
 /**
- * The issuer as its discovery document describes it, and the conversation with it behind the
- * browser's back. Its keys are kept for some minutes and asked for again when a token names one
- * that is not known, so that keys may be changed there at any time.
+ * Back-channel client for the OIDC provider described by a discovery document. Signing keys are
+ * cached for some minutes and fetched again when a token names an unknown key, so the provider can
+ * rotate keys at any time.
  */
 final class Provider {
-  /** Signatures with a key pair only: nobody who knows the client's secret can write a token. */
+  /**
+   * Asymmetric algorithms only, so that knowing the client secret is not enough to forge a token.
+   */
   private static final Set<JWSAlgorithm> SIGNED_WITH =
       Set.of(JWSAlgorithm.RS256, JWSAlgorithm.ES256);
 
@@ -74,7 +76,7 @@ final class Provider {
     return metadata;
   }
 
-  /** The ID token for a code. */
+  /** Exchanges an authorisation code for an ID token. */
   JWT redeem(AuthorizationCode code, Attempt attempt) throws NotSignedIn {
     HTTPRequest request =
         new TokenRequest.Builder(
@@ -96,7 +98,7 @@ final class Provider {
   }
 
   /**
-   * What an ID token says, once its signature, issuer, audience, times and nonce have been checked.
+   * Returns an ID token's claims after checking its signature, issuer, audience, times and nonce.
    */
   IDTokenClaimsSet verified(JWT token, Attempt attempt) throws NotSignedIn {
     try {

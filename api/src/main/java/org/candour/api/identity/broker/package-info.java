@@ -1,7 +1,7 @@
 /**
- * Signing in on pages through the one sign-in broker: OpenID Connect, authorization code flow with
- * PKCE. Tokens from there are read here and go no further. May import tenant-config and the
- * platform core, and the OpenID Connect library that nothing else may.
+ * Page sign-in through a single OpenID Connect provider, using the authorisation code flow with
+ * PKCE. The provider's tokens are parsed only here. May depend on framework configuration and the
+ * platform core, and is the only package allowed to use the OpenID Connect library.
  */
 @NullMarked
 package org.candour.api.identity.broker;

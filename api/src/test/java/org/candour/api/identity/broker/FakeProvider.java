@@ -25,7 +25,10 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** A provider that says whatever a test wants it to: a real one does nothing that is wrong. */
+/**
+ * A fake OIDC provider that returns whatever a test requires, including invalid responses that a
+ * real one never sends.
+ */
 final class FakeProvider implements AutoCloseable {
   private static final RSAKey FIRST = newKey();
 
@@ -70,7 +73,7 @@ final class FakeProvider implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** From now on it gives this ID token for any code. */
+  /** Sets the ID token returned for any authorisation code. */
   void gives(Supplier<String> idToken) {
     answers.put(
         "/token",
@@ -80,7 +83,7 @@ final class FakeProvider implements AutoCloseable {
                 + "\"}");
   }
 
-  /** What a good ID token says. */
+  /** Returns the claims of a valid ID token. */
   JWTClaimsSet.Builder claims(String nonce) {
     Instant now = Instant.now();
     return new JWTClaimsSet.Builder()
@@ -94,7 +97,7 @@ final class FakeProvider implements AutoCloseable {
         .expirationTime(Date.from(now.plus(Duration.ofMinutes(5))));
   }
 
-  /** Signed with its present key. */
+  /** Signs the claims with the current key. */
   String signed(JWTClaimsSet claims) {
     try {
       SignedJWT jwt =

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The sign-in of the organisations")
+@DisplayName("OIDC sign-in")
 class OpenIdBrokerTest {
   private static final PublicAddress ADDRESS =
       PublicAddress.of(Optional.of("https://candour.example"));
@@ -70,7 +70,7 @@ class OpenIdBrokerTest {
     provider.close();
   }
 
-  /** What the provider was asked in the address of the departure. */
+  /** Returns a query parameter of the authorisation request URL. */
   private String asked(String name) {
     return Arrays.stream(departure.address().getRawQuery().split("&", -1))
         .map(p -> p.split("=", 2))

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import org.candour.engine.actions.ActionStanding.State;
 
 /**
- * Which actions to list; what is absent is not asked.
+ * Criteria for listing actions. An empty criterion is not applied.
  *
- * @param type of the review that they came from
- * @param states in any of these
- * @param before those whose last day is before this one
- * @param theirs only what is for whoever asks to do
+ * @param type the type of review that the action came from
+ * @param states the states to include
+ * @param before matches actions due before this date
+ * @param theirs whether to include only actions assigned to the caller
  */
 public record ActionFilter(
     Optional<String> agency,
@@ -31,7 +31,7 @@ public record ActionFilter(
         Optional.empty(), Optional.empty(), Set.of(State.values()), Optional.empty(), false);
   }
 
-  /** Those whose owner has something to do. */
+  /** Matches actions whose owner still has work to do. */
   public static ActionFilter open() {
     return all().in(State::isOpen);
   }
@@ -49,7 +49,7 @@ public record ActionFilter(
     return new ActionFilter(agency, type, states, Optional.of(day), theirs);
   }
 
-  /** The same of what is for whoever asks to do. */
+  /** Returns a copy restricted to actions assigned to the caller. */
   public ActionFilter ofTheirs() {
     return new ActionFilter(agency, type, states, before, true);
   }

@@ -1,4 +1,4 @@
 package org.candour.casework.store.actions;
 
-/** An action in a list across cases, with the reference of its case. */
+/** An action in a cross-case list, with its case reference. */
 public record ActionItem(String reference, ActionRow row) {}

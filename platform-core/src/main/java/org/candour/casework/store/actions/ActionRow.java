@@ -6,10 +6,10 @@ import org.candour.engine.actions.ActionStanding.State;
 import org.candour.tenancy.PersonId;
 
 /**
- * An action in a list across cases. What is to be done is not in it: that is read from the case.
+ * A row in the actions projection. The action's text is not stored here; it is read from the case.
  *
- * @param type of the review that it came from
- * @param by the last day
+ * @param type the type of review that it came from
+ * @param by the due date
  */
 public record ActionRow(
     String caseId,

@@ -3,14 +3,14 @@ package org.candour.casework.store.actions;
 import java.util.List;
 import org.candour.tenancy.PartnershipId;
 
-/** Actions across cases, derived from the journals of the cases. */
+/** The projection of actions across cases, built from the case journals. */
 public interface ActionRows {
-  /** More than these no list holds. */
+  /** The maximum length of a list. */
   int MOST = 2000;
 
-  /** These are all there are of a case. */
+  /** Replaces all rows of a case. */
   void replace(PartnershipId p, String caseId, List<ActionRow> rows);
 
-  /** Those that whoever asks may see, the soonest first. */
+  /** Lists the actions that the caller may see, soonest first. */
   List<ActionItem> list(PartnershipId p, ActionsFor to, ActionFilter filter);
 }

@@ -5,13 +5,13 @@ import java.util.Set;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whose list of actions it is: every action of the cases that open for them, and of the others
- * those that are theirs to do.
+ * Restricts a list of actions to one person: all actions in cases they have access to, plus their
+ * own actions in other cases.
  *
- * @param everyCase whether they open every case that is not kept from them
- * @param parties the codes of the parties they are of, by which other cases open for them
- * @param agencies those that they speak for
- * @param answers those of them for which they answer without being named
+ * @param everyCase whether the person has access to every case they are not excluded from
+ * @param parties the codes of the parties through which they have access to other cases
+ * @param agencies the agencies that they represent
+ * @param answers those agencies for which they are responsible without being named
  */
 public record ActionsFor(
     PersonId person,

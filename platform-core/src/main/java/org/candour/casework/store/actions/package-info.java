@@ -1,4 +1,4 @@
-/** Actions of all cases, as lists need them. */
+/** The repository and row types for listing actions across cases. */
 @NullMarked
 package org.candour.casework.store.actions;
 

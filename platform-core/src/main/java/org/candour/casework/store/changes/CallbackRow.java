@@ -7,15 +7,15 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * A program that is told when a case changes.
+ * A webhook subscription to case changes.
  *
- * @param person who set it: the program is told of what opens for them
- * @param server the name of the server it is on
- * @param kinds of which changes it is told, by code
- * @param address where it is told, sealed
- * @param secret by which it knows who tells it, sealed
- * @param earlier the secret before, while that holds too
- * @param ended since when it is told nothing any more
+ * @param person the user who registered it; it reports only cases they have access to
+ * @param server the host name of its URL
+ * @param kinds the codes of the changes it subscribes to
+ * @param address the URL, encrypted
+ * @param secret the signing secret, encrypted
+ * @param earlier the previous secret, while that is still valid
+ * @param ended when the subscription ended
  */
 public record CallbackRow(
     String id,
@@ -31,10 +31,10 @@ public record CallbackRow(
     kinds = Set.copyOf(kinds);
   }
 
-  /** A secret that holds for some time beside the one that took its place, sealed. */
+  /** A previous signing secret, encrypted, which stays valid for a while after rotation. */
   public record Earlier(Octets secret, Instant until) {}
 
-  /** The same with another secret; the one before holds until an instant. */
+  /** Returns a copy with a new secret. The previous one stays valid until the given instant. */
   public CallbackRow renewed(Octets another, Instant until) {
     return new CallbackRow(
         id,
@@ -48,7 +48,7 @@ public record CallbackRow(
         ended);
   }
 
-  /** The same, told nothing from now on. */
+  /** Returns a copy that ends at the given instant. */
   public CallbackRow endedAt(Instant at) {
     return new CallbackRow(
         id, person, server, kinds, address, secret, earlier, setAt, Optional.of(at));

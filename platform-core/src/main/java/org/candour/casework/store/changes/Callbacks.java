@@ -3,11 +3,11 @@ package org.candour.casework.store.changes;
 import java.util.List;
 import org.candour.tenancy.PartnershipId;
 
-/** Programs that are told when a case changes. */
+/** Stores webhook subscriptions. */
 public interface Callbacks {
-  /** The oldest first; those that are told no more are left out. */
+  /** Returns the active webhooks, oldest first. */
   List<CallbackRow> all(PartnershipId p);
 
-  /** Adds one, or writes what has become of it. */
+  /** Inserts or updates a webhook. */
   void put(PartnershipId p, CallbackRow row);
 }

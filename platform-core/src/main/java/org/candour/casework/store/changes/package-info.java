@@ -1,6 +1,6 @@
 /**
- * What is kept of the programs that are told when a case changes. Imports java, JSpecify, proof and
- * tenancy.
+ * The repository and row type for webhooks, which notify API clients when a case changes. Depends
+ * only on the JDK, JSpecify and the integrity and tenancy types.
  */
 @NullMarked
 package org.candour.casework.store.changes;

@@ -4,23 +4,23 @@ import java.util.Optional;
 import org.candour.proof.Octets;
 
 /**
- * A file as it is kept. What it is and what it is called stands in the entry that attached it.
+ * The storage metadata of a file. Its type and name are in the entry that attached it.
  *
- * @param place the entry that attached it; empty while none has
- * @param key its own key, sealed by the partnership's; empty once it is erased
- * @param outside whether its pieces are in a store outside the database
+ * @param place the sequence number of that entry; empty until the file is attached
+ * @param key the file's own key, encrypted with the partnership's key; empty after erasure
+ * @param outside whether its chunks are in a store outside the database
  */
 public record FileRow(
     String id, Optional<Long> place, Optional<Octets> key, int pieces, boolean outside, Scan scan) {
 
-  /** Whether somebody has looked for harmful content in it. */
+  /** The virus scan status. */
   public enum Scan {
-    /** No scanner was set when it came. */
+    /** No scanner was configured when the file was uploaded. */
     NONE,
-    /** A scanner is set and has not answered yet: nobody opens it. */
+    /** The scan is pending, so the file cannot be opened. */
     WAITS,
     CLEAN,
-    /** Something harmful was found: nobody opens it. */
+    /** Malware was found, so the file cannot be opened. */
     HARMFUL
   }
 }

@@ -7,45 +7,53 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
 /**
- * Files in pieces. A file is begun, its pieces are put, it is whole, and then an entry attaches it;
- * what comes to no entry is removed again. Each piece is a row, and may be a transaction of its
- * own, so that no upload holds a connection.
+ * Stores files in chunks.
+ *
+ * <p>An upload is started, its chunks are written, it is marked complete, and an entry then
+ * attaches it. Files that are never attached are removed. Each chunk is a row and can have its own
+ * transaction, so that an upload does not hold a database connection.
  */
 public interface FileRows {
-  /** A file comes. */
+  /** Starts an upload. */
   void begin(PartnershipId p, String id, boolean outside, Instant at);
 
-  /** A sealed piece of it; the first has the number 0. */
+  /** Stores an encrypted chunk. Chunks are numbered from 0. */
   void put(PartnershipId p, String id, int number, Octets piece);
 
   Optional<Octets> piece(PartnershipId p, String id, int number);
 
-  /** All of it has come. */
+  /** Marks an upload as complete. */
   boolean whole(PartnershipId p, String id, Octets key, int pieces, FileRow.Scan scan);
 
-  /** The entry at this place attaches it. False when there is no such file that none attached. */
+  /**
+   * Links a file to the entry at this sequence number. Returns false if there is no such unattached
+   * file.
+   */
   boolean attach(PartnershipId p, String id, String subject, long place);
 
-  /** Those that entries of this subject attached, by place. */
+  /** Returns the files attached to a subject's entries, in sequence order. */
   List<FileRow> of(PartnershipId p, String subject);
 
   Optional<FileRow> find(PartnershipId p, String id);
 
-  /** What a scanner said of it. */
+  /** Records the result of a virus scan. */
   boolean scanned(PartnershipId p, String id, FileRow.Scan scan);
 
-  /** Attached files that wait for a scanner, the oldest first. */
+  /** Returns attached files awaiting a virus scan, oldest first. */
   List<FileRow> unscanned(PartnershipId p, int most);
 
   /**
-   * Erases the file that the entry at this place attached: its key and its pieces here. What is
-   * outside can be opened by nobody from then on, and is left to be removed.
+   * Erases the file attached by the entry at this sequence number, by deleting its key and its
+   * chunks in the database. External chunks become undecryptable and are removed later.
    */
   boolean forget(PartnershipId p, String subject, long place);
 
-  /** What is no longer needed: erased, or begun before this and attached by no entry. */
+  /**
+   * Returns files that can be removed: erased ones, and unattached uploads started before the given
+   * instant.
+   */
   List<FileRow> left(PartnershipId p, Instant before, int most);
 
-  /** Nothing is kept of it any more. */
+  /** Deletes all that remains of a file. */
   boolean remove(PartnershipId p, String id);
 }

@@ -1,4 +1,4 @@
-/** Files that are attached to the record, as rows and sealed pieces. */
+/** Repositories for attached files, stored as metadata rows and encrypted chunks. */
 @NullMarked
 package org.candour.casework.store.files;
 

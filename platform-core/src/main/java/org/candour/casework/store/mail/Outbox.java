@@ -7,78 +7,82 @@ import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /**
- * What people are to be told by mail, and other programs by a callback, each thing once. What is
- * asked of mails passes over callbacks.
+ * The transactional outbox for emails and webhooks. Each notification is stored once. Methods that
+ * deal with emails ignore webhook rows.
  */
 public interface Outbox {
-  /** Adds those that are not there yet. */
+  /** Adds notifications, skipping duplicates. */
   void put(PartnershipId p, List<OutboxRow> rows);
 
   /**
-   * When a person's things are taken together.
+   * The cut-off times that decide when a person's notifications are batched into one email.
    *
-   * @param now the time that claims and further tries go by
-   * @param quiet nothing was added for them since
-   * @param longest or something waits since
-   * @param daily for whoever chose one mail a day: something waits since
+   * @param now the current time, for claims and retries
+   * @param quiet send if nothing has been added for the person since this time
+   * @param longest or if a notification has been waiting since this time
+   * @param daily for daily digest users, send if a notification has been waiting since this time
    */
   record Ready(Instant now, Instant quiet, Instant longest, Instant daily) {}
 
   /**
-   * Claims one mail until an instant: one whose turn has come, or else all that waits for one
-   * person. What somebody else holds is passed over. Commit, send, then say how it ended: a claim
-   * that runs out is given to the next who asks, with the same id.
+   * Claims one email until the given instant: one that is due, or else all pending notifications of
+   * one person. Rows claimed by another worker are skipped.
+   *
+   * <p>Commit, send, then record the result. An expired claim passes to the next worker with the
+   * same email id.
    */
   List<OutboxRow> take(PartnershipId p, Ready ready, Instant until);
 
-  /** Claims in the same way the oldest of what a program is to be told now. */
+  /** Claims the oldest webhook delivery that is due, in the same way as {@link #take}. */
   Optional<OutboxRow> takeForProgram(PartnershipId p, Instant now, Instant until);
 
-  /** A program is told nothing before an instant. */
+  /** Suspends deliveries to a webhook until the given instant. */
   void pause(PartnershipId p, String callback, Instant until);
 
-  /** What waits in one mail, in order. */
+  /** Returns the pending notifications in one email, in order. */
   List<OutboxRow> of(PartnershipId p, String mail);
 
-  /** They were sent, failed for good, or are not to be sent. */
+  /** Marks notifications as sent, permanently failed or dropped. */
   void end(PartnershipId p, List<String> ids, OutboxRow.State how, String why, Instant at);
 
-  /** Whatever waits does not go out by itself. */
+  /** Stops all pending notifications from being sent automatically. */
   void hold(PartnershipId p, String why, Instant at);
 
-  /** The mail is tried again from an instant on. */
+  /** Schedules an email for retry from the given instant. */
   void later(PartnershipId p, String mail, String why, Instant from);
 
   /**
-   * What did not go out: failed for good, or tried in vain so far. The newest first, at most so
-   * many.
+   * Returns up to {@code most} email notifications that have failed, permanently or so far, newest
+   * first.
    */
   List<OutboxRow> notSent(PartnershipId p, int most);
 
-  /** The same of what did not get through to programs. */
+  /** Like {@link #notSent}, for webhook deliveries. */
   List<OutboxRow> notToldPrograms(PartnershipId p, int most);
 
-  /** Sends a mail that failed again. False when there is none. */
+  /** Requeues a failed email. Returns false if there is none. */
   boolean again(PartnershipId p, String mail, Instant now);
 
-  /** What went out about a case, or about what a body does. */
+  /** Returns the sent notifications about a case or a body. */
   List<OutboxRow> sent(PartnershipId p, String subject);
 
-  /** All of a kind but what ended with this word, in order. */
+  /**
+   * Returns all notifications of a kind, in order, except those that ended with the given reason.
+   */
   List<OutboxRow> ofKind(PartnershipId p, String kind, String without);
 
   /**
-   * Removes at most so many that were put before an instant and were sent, or were not to be sent.
-   * Of one kind what was sent stays. How many there were.
+   * Deletes up to {@code most} sent or dropped notifications created before an instant, except sent
+   * ones of the kind {@code but}. Returns the number deleted.
    */
   int forget(PartnershipId p, Instant before, String but, int most);
 
-  /** Whatever anybody was or is to be told since an instant. */
+  /** Returns all notifications since an instant, sent or not. */
   List<OutboxRow> since(PartnershipId p, Instant since);
 
-  /** Whether somebody is told all at once, once a day. */
+  /** Returns whether a person receives a daily digest. */
   boolean daily(PartnershipId p, PersonId person);
 
-  /** They choose so, or no longer. */
+  /** Turns a person's daily digest on or off. */
   void choose(PartnershipId p, PersonId person, boolean daily);
 }

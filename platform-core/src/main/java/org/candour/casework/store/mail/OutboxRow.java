@@ -5,18 +5,18 @@ import java.util.Optional;
 import org.candour.tenancy.PersonId;
 
 /**
- * One thing that one person is to be told, or a program for them. Person, program, kind, subject,
- * about and occurrence together say which it is: there is one of each.
+ * One notification to a person, or to their webhook. Person, webhook, kind, subject, about and
+ * occurrence together form its unique key.
  *
- * @param kind a word of the caller's
- * @param subject the case or the body that it is about
- * @param about what in it, as ids
- * @param occurrence what makes it another one of the same
- * @param mail the id of the mail that takes it; empty while none does
- * @param tries how often it was claimed to be sent
- * @param why a word of the caller's for what went wrong last; empty for nothing
- * @param endedAt when it was sent, failed for good or was dropped
- * @param callback the program that is told; empty for a mail to the person
+ * @param kind a code chosen by the caller
+ * @param subject the case or body concerned
+ * @param about the ids of the part concerned
+ * @param occurrence distinguishes repeats of the same notification
+ * @param mail the id of the email that carries it; empty until it is assigned to one
+ * @param tries the number of times it has been claimed for sending
+ * @param why the caller's code for the last failure; empty for none
+ * @param endedAt when it was sent, failed permanently or was dropped
+ * @param callback the webhook id; empty for an email
  */
 public record OutboxRow(
     String id,
@@ -34,17 +34,17 @@ public record OutboxRow(
     Optional<Instant> endedAt,
     String callback) {
 
-  /** Where it is. */
+  /** The delivery state. */
   public enum State {
     WAITING,
     SENT,
-    /** It did not go out, and nobody tries again by themself. */
+    /** Delivery failed and is not retried automatically. */
     FAILED,
-    /** By the time it was to be sent there was nothing left to say. */
+    /** No longer relevant by the time it was due to be sent. */
     DROPPED
   }
 
-  /** Something to be told from now on. */
+  /** Creates a pending notification that is due now. */
   public static OutboxRow of(
       String id,
       PersonId person,
@@ -70,7 +70,7 @@ public record OutboxRow(
         "");
   }
 
-  /** The same in a mail of its own, which waits for nothing else. */
+  /** Returns a copy that is sent as its own email, without batching. */
   public OutboxRow alone(Instant from) {
     return new OutboxRow(
         id,
@@ -89,7 +89,7 @@ public record OutboxRow(
         callback);
   }
 
-  /** The same, told to a program by itself and at once. */
+  /** Returns a copy that is delivered to a webhook, immediately and without batching. */
   public OutboxRow toProgram(String its) {
     return new OutboxRow(
         id,
@@ -108,7 +108,7 @@ public record OutboxRow(
         its);
   }
 
-  /** The same as it is taken once more, in this mail. */
+  /** Returns a copy assigned to this email, with one more attempt counted. */
   public OutboxRow tried(String its) {
     return new OutboxRow(
         id,

@@ -1,4 +1,7 @@
-/** What is kept of the mails to be sent. Imports java, JSpecify, proof and tenancy. */
+/**
+ * The outbox of notifications waiting to be sent. Depends only on the JDK, JSpecify and the
+ * integrity and tenancy types.
+ */
 @NullMarked
 package org.candour.casework.store.mail;
 

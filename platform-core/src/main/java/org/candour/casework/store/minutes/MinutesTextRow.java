@@ -5,10 +5,10 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * What is written in a part of minutes that are not sent.
+ * The text of one section of draft minutes.
  *
- * @param number how often it has been written, from 1
- * @param person who wrote it last
+ * @param number its version number, from 1
+ * @param person the user who last changed it
  */
 public record MinutesTextRow(
     String body,

@@ -1,4 +1,4 @@
-/** Minutes that are being written, and for whom they wait. */
+/** Row types for draft minutes. */
 @NullMarked
 package org.candour.casework.store.minutes;
 

@@ -8,49 +8,52 @@ import java.util.Set;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Cases that are to go by another version of the policy, and what became of each. */
+/** Stores case migrations to another policy version, with the result for each case. */
 public interface Moves {
 
-  /** Somebody lets cases go by a version. */
+  /** A migration of cases to a version, started by a user. */
   record MoveRow(String id, int framework, PersonId person, Instant startedAt) {}
 
   /**
-   * One of its cases.
+   * One case in a migration.
    *
-   * @param why why it stays on its version; empty where it does not
+   * @param why the reason it stays on its version; empty if it does not
    */
   record MovedRow(String caseId, String reference, State state, String why) {}
 
-  /** What became of a case. */
+  /** The result for a case. */
   enum State {
     WAITING,
     MOVED,
-    /** It stays on its version, and it is said why. */
+    /** The case stays on its version, for a stated reason. */
     REFUSED,
-    /** Somebody stopped it before its turn. */
+    /** A user stopped the migration before it reached the case. */
     STOPPED
   }
 
   void begin(PartnershipId p, MoveRow move, List<String> caseIds);
 
-  /** The newest to this version. */
+  /** Returns the latest migration to this version. */
   Optional<MoveRow> newest(PartnershipId p, int framework);
 
-  /** The oldest in which cases wait. */
+  /** Returns the oldest migration with pending cases. */
   Optional<MoveRow> waiting(PartnershipId p);
 
-  /** Cases of a move by id, the first so many that came to this. */
+  /** Returns the first {@code most} cases of a migration that are in this state, in id order. */
   List<MovedRow> cases(PartnershipId p, String move, State state, int most);
 
-  /** Cases that went by a version by any move to it, by id. */
+  /** Returns the ids of the cases that any migration has moved to this version. */
   Set<String> moved(PartnershipId p, int framework);
 
-  /** How many cases came to what. */
+  /** Counts a migration's cases by state. */
   Map<State, Long> count(PartnershipId p, String move);
 
-  /** What became of a case that waits. False where it waits no more: nobody settles it twice. */
+  /**
+   * Records the result for a pending case. Returns false if it is no longer pending, so that no
+   * case is processed twice.
+   */
   boolean settle(PartnershipId p, String move, String caseId, State state, String why);
 
-  /** Those that wait stay on their version. How many they were. */
+  /** Stops a migration, leaving pending cases on their version, and returns their number. */
   int stop(PartnershipId p, String move);
 }

@@ -7,18 +7,18 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Trials of a policy on running cases: the last one of each text that was tried. */
+/** Stores dry runs of a policy on open cases: the latest one for each policy text. */
 public interface Trials {
 
   /**
-   * One trial and how far it has come.
+   * A dry run and its progress.
    *
-   * @param tried what is tried, as a name of its own in the partnership
-   * @param cases how many cases there are to try it on
-   * @param lastCase the id of the last case it was tried on; empty before the first
-   * @param textHash SHA-256 of the text that is tried
-   * @param policy the text, while it goes on; empty afterwards
-   * @param found what came of it so far, as whoever tries it writes that
+   * @param tried identifies what is being tested, unique within the partnership
+   * @param cases the number of cases to run it on
+   * @param lastCase the id of the last case processed; empty before the first
+   * @param textHash the SHA-256 hash of the policy text
+   * @param policy the policy text while the run is in progress; empty afterwards
+   * @param found the findings so far, serialised by the caller
    */
   record TrialRow(
       String tried,
@@ -32,14 +32,13 @@ public interface Trials {
       Octets policy,
       Octets found) {
 
-    /** Whether it goes on. */
     public enum State {
       RUNNING,
       DONE,
       STOPPED
     }
 
-    /** The same, so much further. */
+    /** Returns a copy with {@code more} further cases processed. */
     public TrialRow further(State now, int more, String last, Octets all) {
       return new TrialRow(
           tried,
@@ -55,17 +54,17 @@ public interface Trials {
     }
   }
 
-  /** Begins one. An earlier one of the same is gone. */
+  /** Starts a dry run, replacing any earlier one with the same key. */
   void begin(PartnershipId p, TrialRow trial);
 
   Optional<TrialRow> find(PartnershipId p, String tried);
 
-  /** Those that go on, the oldest first. */
+  /** Returns the dry runs in progress, oldest first. */
   List<TrialRow> running(PartnershipId p);
 
-  /** Writes how far it has come. False where it was stopped or begun anew meanwhile. */
+  /** Saves progress. Returns false if the run has been stopped or restarted meanwhile. */
   boolean goOn(PartnershipId p, TrialRow now);
 
-  /** False when there is none that goes on. */
+  /** Stops a dry run. Returns false if none is in progress. */
   boolean stop(PartnershipId p, String tried);
 }

@@ -1,4 +1,4 @@
-/** What is kept while a policy is tried on running cases, and while they move to it. */
+/** Repositories for dry runs of a policy on open cases, and for migrating those cases to it. */
 @NullMarked
 package org.candour.casework.store.moves;
 

@@ -7,12 +7,12 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * What somebody notes for themself: on a paper of a case, or on the case.
+ * A user's private note on a case or on one of its papers.
  *
- * @param subject the case
- * @param about what of it the note is on
- * @param by the day by which they want to have done it, where the note is a task
- * @param done whether that task is done
+ * @param subject the case id
+ * @param about the part of the case that the note is on
+ * @param by the due date, if the note is a task
+ * @param done whether that task is complete
  */
 public record OwnNoteRow(
     String subject,
@@ -22,7 +22,7 @@ public record OwnNoteRow(
     Octets content,
     Optional<LocalDate> by,
     boolean done) {
-  /** One that is no task. */
+  /** Creates a note that is not a task. */
   public OwnNoteRow(String subject, PersonId person, String about, Instant at, Octets content) {
     this(subject, person, about, at, content, Optional.empty(), false);
   }

@@ -1,4 +1,4 @@
 package org.candour.casework.store.notes;
 
-/** A task that somebody set themself, with the reference of its case. */
+/** A user's personal task, with its case reference. */
 public record OwnTaskItem(String reference, OwnNoteRow note) {}

@@ -1,4 +1,4 @@
-/** What people note for themselves, and the tasks they set themselves. */
+/** Row types for users' private notes and personal tasks. */
 @NullMarked
 package org.candour.casework.store.notes;
 

@@ -4,8 +4,8 @@ import java.time.Instant;
 import org.candour.tenancy.PersonId;
 
 /**
- * A partnership was closed, or opened again.
+ * Records that a partnership was closed or reopened.
  *
- * @param number of its kind, from 1, without a gap
+ * @param number the sequence number of this change, from 1 and without gaps
  */
 public record ClosingRow(int number, boolean closed, Instant at, PersonId by) {}

@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.candour.proof.Octets;
 
 /**
- * The link by which the first person who runs a partnership comes in.
+ * The invitation link for a partnership's first business unit user.
  *
- * @param secret the hash of what the link says
- * @param name of the person; empty once they have come
- * @param taken when somebody came in by it
+ * @param secret the hash of the link's secret
+ * @param name the invitee's name; empty once they have accepted
+ * @param taken when the invitation was accepted
  */
 public record InvitationRow(
     Octets secret,

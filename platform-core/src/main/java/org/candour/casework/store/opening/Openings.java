@@ -8,44 +8,50 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** What is kept of how a partnership was opened and closed. */
+/** Stores a partnership's provisioning data: its template, invitations and closures. */
 public interface Openings {
-  /** Keeps which template it began with. */
+  /** Records the template that the partnership started from. */
   void begunWith(PartnershipId p, String template);
 
-  /** The template it began with; empty where its framework was shipped. */
+  /**
+   * Returns the template that the partnership started from, or empty if it started with a bundled
+   * framework.
+   */
   Optional<String> template(PartnershipId p);
 
-  /** Makes this the only link to come in by. */
+  /** Stores the first user's invitation, superseding any earlier one. */
   void invite(PartnershipId p, InvitationRow invitation);
 
-  /** The newest link, taken or not. */
+  /** Returns the latest invitation, accepted or not. */
   Optional<InvitationRow> invitation(PartnershipId p);
 
-  /** Somebody came in by the link. False when somebody has before, or there is another by now. */
+  /**
+   * Marks the invitation as accepted. Returns false if it has already been accepted or has been
+   * superseded.
+   */
   boolean take(PartnershipId p, Octets secret, Instant at);
 
-  /** Keeps a link of somebody who was invited, beside those they had before. */
+  /** Stores an invited person's link, in addition to their earlier ones. */
   void invite(PartnershipId p, PersonLinkRow link);
 
-  /** The link of this hash of somebody who was invited. */
+  /** Finds an invited person's link by the hash of its secret. */
   Optional<PersonLinkRow> link(PartnershipId p, Octets secret);
 
-  /** Somebody else tried a link after it was used. */
+  /** Records that another user tried a link after it had been used. */
   void refused(PartnershipId p, Octets secret, Instant at);
 
-  /** When that happened last, by the id of who was invited. */
+  /** Returns the time of the last such attempt, keyed by invitee id. */
   Map<PersonId, Instant> tried(PartnershipId p);
 
-  /** Adds that it was closed, or opened again. */
+  /** Records a closure or reopening. */
   void change(PartnershipId p, ClosingRow closing);
 
-  /** The last such change. */
+  /** Returns the latest closure or reopening. */
   Optional<ClosingRow> closing(PartnershipId p);
 
-  /** A sentence of the policy was looked at and stays as it is. Again changes nothing. */
+  /** Records that a sentence of the policy was reviewed and is to stay unchanged. Idempotent. */
   void leave(PartnershipId p, Octets sentence, PersonId person, Instant at);
 
-  /** Those sentences, by their hash. */
+  /** Returns the hashes of the sentences that were reviewed and left unchanged. */
   Set<Octets> left(PartnershipId p);
 }

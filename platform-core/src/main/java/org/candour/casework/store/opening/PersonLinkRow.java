@@ -5,11 +5,11 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * A link by which somebody comes in who was invited.
+ * An invited person's invitation link.
  *
- * @param secret the hash of what the link says
- * @param person the id that they have until then
- * @param place of the entry in the partnership's journal that invited them
+ * @param secret the hash of the link's secret
+ * @param person the provisional id that they have until they accept
+ * @param place the sequence number of the invitation entry in the partnership's journal
  */
 public record PersonLinkRow(
     Octets secret, PersonId person, long place, Instant made, Instant until) {}

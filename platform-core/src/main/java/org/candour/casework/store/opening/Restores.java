@@ -4,19 +4,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Times at which the whole database was restored from a backup, so that no partnership is named.
+ * Records restores of the whole database from a backup. They affect all partnerships, so there is
+ * no tenant argument.
  */
 public interface Restores {
   /**
-   * One of them.
+   * A restore.
    *
-   * @param backup when the backup was made
+   * @param backup when the backup was taken
    */
   record Restore(String id, Instant backup) {}
 
-  /** The one after which the service has not started yet. */
+  /** Returns the restore that the service has not yet processed on startup, if any. */
   Optional<Restore> waiting();
 
-  /** The service has done what it has to do after it. */
+  /** Records that the post-restore work is complete. */
   void settled(Instant at);
 }

@@ -5,9 +5,9 @@ import org.candour.tenancy.PartnershipId;
 /**
  * A sandbox of a partnership.
  *
- * @param whose the partnership that tries things there
- * @param number how many there have been
- * @param closed whether nobody enters it any more
+ * @param whose the partnership that owns it
+ * @param number how many sandboxes that partnership has had
+ * @param closed whether it can no longer be entered
  */
 public record SandboxRow(
     PartnershipId sandbox, PartnershipId whose, int number, GoesBy goesBy, boolean closed) {}

@@ -5,29 +5,34 @@ import java.util.Optional;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Places to try things. Each is a partnership, and the calls name it first as every other does. */
+/**
+ * Stores sandboxes, in which users try out a policy. Each sandbox is itself a partnership and is
+ * passed as the tenant argument.
+ */
 public interface Sandboxes {
-  /** This partnership, which is open, is a sandbox. */
+  /** Registers an already opened partnership as a sandbox. */
   void begin(PartnershipId sandbox, PartnershipId whose, int number, GoesBy goesBy);
 
-  /** The newest sandbox of a partnership, closed or not. */
+  /** Returns a partnership's latest sandbox, open or closed. */
   Optional<SandboxRow> newest(PartnershipId whose);
 
-  /** What is kept of it; empty for what is no sandbox. */
+  /** Finds a sandbox. Returns empty if the partnership is not one. */
   Optional<SandboxRow> find(PartnershipId sandbox);
 
-  /** Closes every sandbox of a partnership. False when none was open. */
+  /** Closes all sandboxes of a partnership. Returns false if none was open. */
   boolean close(PartnershipId whose);
 
-  /** By how many seconds its clock is ahead; by none for what is no sandbox. */
+  /**
+   * Returns how many seconds the sandbox's clock is ahead; 0 if the partnership is not a sandbox.
+   */
   long ahead(PartnershipId sandbox);
 
-  /** Puts its clock forward. It never goes back. */
+  /** Advances the sandbox's clock. It never goes back. */
   boolean forward(PartnershipId sandbox, Duration by);
 
-  /** Whom somebody plays there. */
+  /** Returns the sandbox person that a user is acting as. */
   Optional<PersonId> part(PartnershipId sandbox, PersonId person);
 
-  /** Somebody plays another of its people from now on. */
+  /** Sets the sandbox person that a user acts as. */
   void play(PartnershipId sandbox, PersonId person, PersonId plays);
 }

@@ -1,4 +1,7 @@
-/** How partnerships are opened and closed by whoever runs the service, as rows. */
+/**
+ * Repositories for tenant administration: how the operator opens and closes partnerships, and their
+ * invitations and sandboxes.
+ */
 @NullMarked
 package org.candour.casework.store.opening;
 

@@ -27,16 +27,16 @@ public record PackCopyRow(
     Optional<PackFailure> failure,
     Optional<String> file) {
 
-  /** How far it is. */
+  /** The generation state. */
   public enum State {
-    /** It is to be made, or is being made. */
+    /** Queued or in progress. */
     WAITS,
     MADE,
-    /** It could not be made. */
+    /** Generation failed. */
     FAILED
   }
 
-  /** One that somebody asks for. */
+  /** Creates a newly requested copy. */
   public static PackCopyRow asked(String pack, String readers, PersonId person, Instant now) {
     return new PackCopyRow(
         pack, readers, person, now, State.WAITS, 0, 0, 0, Optional.empty(), Optional.empty());

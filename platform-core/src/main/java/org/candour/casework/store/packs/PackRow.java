@@ -6,12 +6,12 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * A pack that was made.
+ * A pack for a review or meeting.
  *
- * @param subject of the case or the body
- * @param about which review or meeting of it
- * @param number 1 for the first; those after it are supplements
- * @param laid what it is made of, page by page; empty while it is being made
+ * @param subject the id of the case or body
+ * @param about the review or meeting
+ * @param number 1 for the first pack; later ones are supplements
+ * @param laid the page-by-page layout; empty while the pack is being built
  */
 public record PackRow(
     String id,

@@ -4,39 +4,39 @@ import java.util.List;
 import org.candour.proof.Octets;
 import org.candour.tenancy.PartnershipId;
 
-/** Packs, and the files made of them. */
+/** Stores packs and the files generated from them. */
 public interface Packs {
   /**
-   * A pack begins.
+   * Creates a pack.
    *
-   * @throws org.candour.casework.store.LostRace when somebody else took its number
+   * @throws org.candour.casework.store.LostRace if its number is already in use
    */
   void begin(PartnershipId p, PackRow pack);
 
-  /** Those of a review or a meeting, in order. */
+  /** Returns the packs of a review or meeting, in order. */
   List<PackRow> of(PartnershipId p, String subject, String about);
 
-  /** What a pack is made of, once and for all. False when that is known already. */
+  /** Stores a pack's layout, which is then immutable. Returns false if it is already set. */
   boolean lay(PartnershipId p, String pack, Octets laid);
 
-  /** Asks for a file of a pack. One that waits or is made stays as it is. */
+  /** Requests a file of a pack. A copy that is already queued or generated is left unchanged. */
   void ask(PartnershipId p, PackCopyRow copy);
 
-  /** The files of a pack, the last that was asked for first. */
+  /** Returns a pack's files, most recently requested first. */
   List<PackCopyRow> copies(PartnershipId p, String pack);
 
-  /** Packs of which a file is to be made, the first that was asked for first. */
+  /** Returns the packs with a file waiting to be generated, oldest request first. */
   List<PackRow> waiting(PartnershipId p, int most);
 
-  /** How far it has come. */
+  /** Saves the progress of generation. */
   void further(PartnershipId p, PackCopyRow copy, int done, int parts, int percent);
 
   /**
-   * It is made, or failed. False when something was erased since it was asked for, so that it must
-   * not be kept.
+   * Records that generation succeeded or failed. Returns false if data has been erased since the
+   * request, in which case the file must be discarded.
    *
-   * @param asked as it was asked for
-   * @param now as it is
+   * @param asked the row as requested
+   * @param now the row in its final state
    */
   boolean end(PartnershipId p, PackCopyRow asked, PackCopyRow now);
 }

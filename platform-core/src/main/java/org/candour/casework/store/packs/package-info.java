@@ -1,4 +1,4 @@
-/** Packs of meetings and reviews as rows. */
+/** The repository and row types for meeting and review packs. */
 @NullMarked
 package org.candour.casework.store.packs;
 

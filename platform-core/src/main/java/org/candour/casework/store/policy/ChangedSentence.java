@@ -1,10 +1,10 @@
 package org.candour.casework.store.policy;
 
 /**
- * A sentence of the policy that one text has otherwise than another.
+ * A sentence that differs between two policy texts.
  *
- * @param chapter what it is about
- * @param was the old sentence; empty where there was none
- * @param is the new one; empty where it is gone
+ * @param chapter its topic
+ * @param was the old sentence; empty if it was added
+ * @param is the new sentence; empty if it was removed
  */
 public record ChangedSentence(String chapter, String was, String is) {}

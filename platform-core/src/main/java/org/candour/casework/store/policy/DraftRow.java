@@ -3,34 +3,33 @@ package org.candour.casework.store.policy;
 /**
  * A draft of a policy.
  *
- * @param basedOn the published version that its changes are told against
- * @param revision its newest one
+ * @param basedOn the published version that its changes are compared with
+ * @param revision its latest revision
  */
 public record DraftRow(String id, String title, int basedOn, State state, int revision) {
 
-  /** How far a draft has come. */
+  /** The lifecycle state of a draft. */
   public enum State {
-    /** It is being written: one at a time. */
+    /** Being edited. Only one draft is open at a time. */
     OPEN,
-    /** It waits to be taken up again. */
+    /** Set aside, to be resumed later. */
     ASIDE,
-    /** It was sent for approval and stays as it is until that is answered. */
+    /** Submitted for approval, and frozen until the decision. */
     SENT,
-    /** It became a version. */
+    /** Published as a version. */
     PUBLISHED
   }
 
-  /** The same in another state. */
   public DraftRow in(State other) {
     return new DraftRow(id, title, basedOn, other, revision);
   }
 
-  /** The same with its next revision. */
+  /** Returns a copy with the next revision number. */
   public DraftRow next() {
     return new DraftRow(id, title, basedOn, state, revision + 1);
   }
 
-  /** The same, told against another version. */
+  /** Returns a copy based on another version. */
   public DraftRow on(int version) {
     return new DraftRow(id, title, version, state, revision);
   }

@@ -5,38 +5,37 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.tenancy.PartnershipId;
 
-/** Drafts of policies with every revision, and the examples of published versions. */
+/** Stores policy drafts with all their revisions, and the examples of published versions. */
 public interface Drafts {
-  /** Every draft, the newest first. */
+  /** Returns all drafts, newest first. */
   List<DraftRow> all(PartnershipId p);
 
-  /**
-   * Adds a draft. One at a time is open: a second is a race that was lost, and so is another of the
-   * same id.
-   */
+  /** Adds a draft. A second open draft or a duplicate id is a write conflict. */
   void begin(PartnershipId p, DraftRow draft);
 
-  /** Writes what has changed of a draft. False when there is no such draft. */
+  /** Updates a draft. Returns false if it does not exist. */
   boolean change(PartnershipId p, DraftRow draft);
 
-  /** Removes a draft with every revision. False when there is no such draft. */
+  /** Deletes a draft and all its revisions. Returns false if it does not exist. */
   boolean forgetDraft(PartnershipId p, String draft);
 
-  /** Adds a revision. Another of the same number is a race that was lost. */
+  /** Adds a revision. A duplicate revision number is a write conflict. */
   void revise(PartnershipId p, String draft, RevisionRow revision, PolicyText text);
 
-  /** The revisions of a draft, the first one first. */
+  /** Returns a draft's revisions, oldest first. */
   List<RevisionRow> revisions(PartnershipId p, String draft);
 
-  /** The text of a revision. */
   Optional<PolicyText> text(PartnershipId p, String draft, int revision);
 
-  /** Removes revisions of drafts that became a version, written before. How many there were. */
+  /**
+   * Deletes the revisions of published drafts written before an instant, and returns the number
+   * deleted.
+   */
   int forget(PartnershipId p, Instant before);
 
-  /** Keeps the examples that a published version was approved with. */
+  /** Stores the examples that a published version was approved with. */
   void keepExamples(PartnershipId p, int framework, String examples);
 
-  /** The examples of a version; empty where none were kept. */
+  /** Returns a version's examples, or empty if none were stored. */
   Optional<String> examples(PartnershipId p, int framework);
 }

@@ -1,8 +1,8 @@
 package org.candour.casework.store.policy;
 
 /**
- * A policy as it is written, with the examples that are kept beside it.
+ * The source text of a policy, with its examples.
  *
- * @param examples a document of its own; empty when there is none
+ * @param examples a separate document; empty if there is none
  */
 public record PolicyText(String text, String examples) {}

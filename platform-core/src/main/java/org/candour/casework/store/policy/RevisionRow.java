@@ -5,10 +5,10 @@ import java.util.List;
 import org.candour.tenancy.PersonId;
 
 /**
- * One save of a draft, without its text.
+ * The metadata of one save of a draft, without its text.
  *
- * @param undoes the revision that it takes back; 0 for none
- * @param changes what it changed
+ * @param undoes the revision that it undoes; 0 for none
+ * @param changes the sentences that it changed
  */
 public record RevisionRow(
     int revision, PersonId by, Instant at, Kind kind, int undoes, List<ChangedSentence> changes) {
@@ -16,17 +16,17 @@ public record RevisionRow(
     changes = List.copyOf(changes);
   }
 
-  /** What a revision came from. */
+  /** The action that created a revision. */
   public enum Kind {
-    /** The draft began. */
+    /** The draft was created. */
     BEGUN,
-    /** Somebody changed it. */
+    /** A user edited it. */
     CHANGED,
-    /** An earlier change was taken back. */
+    /** An earlier change was undone. */
     UNDONE,
-    /** It was brought up to date with a newer version. */
+    /** It was rebased on a newer version. */
     UPDATED,
-    /** Its number, day and summary were set to send it for approval. */
+    /** Its version number, date and summary were set in order to submit it for approval. */
     SENT
   }
 }

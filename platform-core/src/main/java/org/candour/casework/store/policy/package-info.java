@@ -1,4 +1,6 @@
-/** What is kept of a policy while it is written: drafts with every revision, and examples. */
+/**
+ * The repository and row types for policy editing: drafts with all their revisions, and examples.
+ */
 @NullMarked
 package org.candour.casework.store.policy;
 

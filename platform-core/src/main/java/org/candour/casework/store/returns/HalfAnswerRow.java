@@ -5,11 +5,11 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * An answer that is saved and not sent.
+ * A saved answer in a draft return.
  *
- * @param number how often it has been written, from 1
- * @param person who wrote it last
- * @param content the answer, as a value is kept
+ * @param number its version number, from 1
+ * @param person the user who last changed it
+ * @param content the answer, in the storage format for values
  */
 public record HalfAnswerRow(
     String field, int number, PersonId person, Instant at, Octets content) {}

@@ -5,27 +5,27 @@ import java.util.Optional;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
-/** Returns that are saved and not sent, answer by answer, so that several people can write one. */
+/** Stores draft returns answer by answer, so that several people can edit one. */
 public interface HalfReturns {
-  /** All that is saved of one. */
+  /** Returns all saved answers of a return. */
   List<HalfAnswerRow> of(PartnershipId p, ReturnOf its);
 
   /**
-   * Writes an answer over the one with the number before, or as the first.
+   * Inserts an answer, or replaces its previous version (optimistic locking).
    *
-   * @return whether that one still stood
+   * @return false if the previous version was no longer current
    */
   boolean put(PartnershipId p, ReturnOf its, HalfAnswerRow row);
 
-  /** Who was asked to agree to one; empty while nobody is. */
+  /** Returns a return's approval request, or empty if there is none. */
   Optional<WordRow> word(PartnershipId p, ReturnOf its);
 
-  /** Asks somebody, or hands it back, in place of what was there. */
+  /** Stores an approval request or hand-back, replacing the previous one. */
   void putWord(PartnershipId p, WordRow row);
 
-  /** All for which this person was asked, and all that they wrote. */
+  /** Returns the approval requests in which this person is the approver or the author. */
   List<WordRow> words(PartnershipId p, PersonId person);
 
-  /** Nothing of it is kept any longer. */
+  /** Deletes everything stored for a draft return. */
   boolean remove(PartnershipId p, ReturnOf its);
 }

@@ -1,8 +1,8 @@
 package org.candour.casework.store.returns;
 
 /**
- * What one agency owes in one step.
+ * Identifies the return that one agency owes in one step.
  *
- * @param subject the case, by its id
+ * @param subject the case id
  */
 public record ReturnOf(String subject, String review, String step, String agency) {}

@@ -6,10 +6,10 @@ import org.candour.proof.Octets;
 import org.candour.tenancy.PersonId;
 
 /**
- * A return for which a manager of its agency was asked to agree.
+ * A request for a manager at the agency to approve a return.
  *
- * @param answer how the agency is to answer, where the framework lists the answers
- * @param handedBack what the manager said when they handed it back; empty while it waits for them
+ * @param answer the response that the agency proposes to give, if the framework lists the options
+ * @param handedBack the manager's reason for handing it back; empty while approval is pending
  */
 public record WordRow(
     ReturnOf of,

@@ -1,4 +1,4 @@
-/** Returns of agencies that are saved and not sent yet. */
+/** The repository and row types for draft agency returns. */
 @NullMarked
 package org.candour.casework.store.returns;
 

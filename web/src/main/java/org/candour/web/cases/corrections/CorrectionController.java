@@ -32,7 +32,10 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Correcting one entry of a case: what was wrong, what it should be, a look over both. */
+/**
+ * Corrects one entry of a case in three stages: choose what was wrong, enter the new value, and
+ * check both.
+ */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/correct")
 @Controller
 @RequestScoped

@@ -32,12 +32,12 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 import org.candour.web.shared.Addresses;
 
-/** One thing that was wrong in an entry, with what replaces it. */
+/** The submitted correction of one field of an entry. */
 record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Submitted said) {
   private static final String VALUE = "value-";
   private static final String WHEN = "when";
 
-  /** The form, if there is such an entry and this person may correct it. */
+  /** Returns the form, or empty if the entry does not exist or the caller may not correct it. */
   static Optional<CorrectionForm> of(CaseView view, Caller caller, long place, Submitted said) {
     return view.history().stream()
         .filter(e -> e.place() == place)
@@ -51,14 +51,20 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
     return entry.entry();
   }
 
-  /** Of a file nothing is corrected: it is taken back, or followed by a new version. */
+  /**
+   * Returns the correctable fields. An attachment has none: it is withdrawn or superseded by a new
+   * version.
+   */
   private List<Field> fields() {
     return its().what().attaches().isPresent()
         ? List.of()
         : view.words().fields(its()).stream().filter(field -> !isLong(answer(field))).toList();
   }
 
-  /** A page has no room for thousands of entries: their answer is withdrawn, and sent again. */
+  /**
+   * Whether the answer has too many rows to edit on a page. Such an answer is withdrawn and
+   * resubmitted.
+   */
   private static boolean isLong(Value answer) {
     return answer.open() instanceof Value.Rows rows && rows.rows().size() > Field.MOST_EVER;
   }
@@ -79,7 +85,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
     return what().equals(Corrected.WITHDRAWN) && entry.mayBeWithdrawn();
   }
 
-  /** Whether it is said what was wrong. */
+  /** Whether the user has chosen what to correct. */
   boolean chosen() {
     return happened() || withdraws() || field().isPresent();
   }
@@ -109,7 +115,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
         ErrorSummary.of(wrong));
   }
 
-  /** The same with the answer as it stands, to be changed. */
+  /** Returns a copy prefilled with the current answer. */
   CorrectionForm filled() {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     field()
@@ -189,7 +195,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
     return wrong;
   }
 
-  /** What is to be asked of a day, where the fact still stands by this entry. */
+  /** Returns the date warnings, if this entry is still the source of the fact's current value. */
   private Optional<DayDoubts> doubts() {
     Facts facts = view.assessment().facts();
     return field()
@@ -214,7 +220,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
     return happened() ? WHEN : VALUE + what();
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     boolean mine = field.equals("value") || field.equals(what());

@@ -7,12 +7,12 @@ import org.candour.web.form.Submitted.Carried;
 import org.candour.web.form.TermsFields;
 
 /**
- * The pages of a correction: what was wrong, what it should be, and both to check.
+ * View model of the three stages of a correction.
  *
  * @param withdrawable whether the whole entry may be withdrawn
- * @param field what was wrong, empty while that is not said
- * @param questions the question to answer anew; empty for a time or a withdrawal
- * @param sure the days that it asks about
+ * @param field the field to correct; empty until chosen
+ * @param questions the question to answer again; empty when correcting the time or withdrawing
+ * @param sure the dates that the user is asked to confirm
  */
 public record CorrectionPage(
     String caseTitle,

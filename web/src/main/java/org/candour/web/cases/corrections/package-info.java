@@ -1,4 +1,7 @@
-/** Correcting an entry of a case. Imports shared, form, cases and casework. */
+/**
+ * Pages for correcting a journal entry of a case. Depends on the shared web and form helpers, the
+ * case pages and the application layer.
+ */
 @NullMarked
 package org.candour.web.cases.corrections;
 

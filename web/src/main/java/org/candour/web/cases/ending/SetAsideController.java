@@ -28,7 +28,10 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Closing a case that was opened by mistake: why and beside which other, then a look over it. */
+/**
+ * Closes a case that was opened by mistake. Asks for the reason and any case that it duplicates,
+ * then shows a preview.
+ */
 @Path("p/{partnership}/cases/{reference}/set-aside")
 @Controller
 @RequestScoped
@@ -84,7 +87,7 @@ public class SetAsideController {
         form.page(wrong));
   }
 
-  /** For the business unit alone: to everybody else it is not there. */
+  /** Builds the form. Responds with 404 to users outside the business unit. */
   private SetAsideForm form(SecurityContext security, Submitted said) {
     CaseView view = callers.openCase(partnership, reference, security);
     if (!view.caller().runs()) {

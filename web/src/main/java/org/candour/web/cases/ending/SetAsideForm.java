@@ -13,7 +13,9 @@ import org.candour.web.form.Line;
 import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
-/** That a case was opened by mistake, and beside which other. */
+/**
+ * The submitted form that marks a case as opened by mistake and names any case that it duplicates.
+ */
 record SetAsideForm(CaseView view, Submitted said) {
   private static final String INSTEAD = "instead";
   private static final String REASON = "reason";
@@ -58,7 +60,7 @@ record SetAsideForm(CaseView view, Submitted said) {
     return wrong;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   static FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(reason, field.equals(INSTEAD) || field.equals(REASON) ? field : "");

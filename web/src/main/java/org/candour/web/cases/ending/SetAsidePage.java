@@ -7,9 +7,9 @@ import org.candour.web.form.Submitted.Carried;
 import org.candour.web.form.TermsFields;
 
 /**
- * The pages by which a case is closed as opened by mistake.
+ * View model of the form and preview for closing a case that was opened by mistake.
  *
- * @param lines what was answered, to check
+ * @param lines the answers to check
  */
 public record SetAsidePage(
     String caseTitle,

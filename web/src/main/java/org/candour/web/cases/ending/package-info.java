@@ -1,4 +1,7 @@
-/** Closing a case that was opened by mistake. Imports the pages of cases, forms and shared. */
+/**
+ * Pages for closing a case that was opened by mistake. Depends on the case pages and the shared web
+ * and form helpers.
+ */
 @NullMarked
 package org.candour.web.cases.ending;
 

@@ -36,7 +36,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Referring a case that there is already for another review. What is known is not asked again. */
+/** Refers an existing case for another review. Facts that are already known are not asked again. */
 @Path("p/{partnership}/cases/{reference}/reviews/open")
 @Controller
 @RequestScoped

@@ -38,8 +38,8 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
 /**
- * Referring a case: the type of review, the form made from the framework, a look over it, then the
- * record.
+ * Refers a new case: choose the review type, fill in the form that the framework defines, check it
+ * and submit.
  */
 @Path("p/{partnership}/refer")
 @Controller
@@ -113,7 +113,10 @@ public class ReferralController {
             .after(stage == FormStage.CHECK ? before(caller, form) : List.of()));
   }
 
-  /** Said before it is sent, to those for whom the earlier case opens. */
+  /**
+   * Finds earlier referrals that seem to concern the same person, among the cases that the caller
+   * can access.
+   */
   private List<ReferralPage.Before> before(Caller caller, ReferralForm form) {
     return casework.lists().referredBefore(caller.who(), form.allFacts()).stream()
         .map(

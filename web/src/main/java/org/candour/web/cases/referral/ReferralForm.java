@@ -31,12 +31,12 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
 /**
- * A referral for one type of review: what the framework asks, what was said, and the command it
- * makes.
+ * A referral form for one review type: the framework's questions, the submitted answers and the
+ * resulting command.
  */
 record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<CaseView> into) {
 
-  /** A referral that begins a case. */
+  /** Creates the form of a referral that opens a new case. */
   static ReferralForm of(ReviewType type, Caller caller, Submitted said) {
     return new ReferralForm(type, caller, said, Optional.empty());
   }
@@ -76,8 +76,8 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
   }
 
   /**
-   * The facts this type asks for, in the order of the framework; not again what is known, unless
-   * somebody else said it while this was being written.
+   * Returns the facts to ask for, in framework order. Known facts are omitted, unless another user
+   * recorded them while this form was being filled in.
    */
   private List<Field> fields() {
     List<Field> written = revision().touched();
@@ -93,7 +93,10 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
     return new Revision(FormAnswers.FACT, wanted().toList(), knownFacts().values(), said);
   }
 
-  /** What became known in the case while this form was open, and is not what it says. */
+  /**
+   * Returns an error for each fact that was recorded while this form was open and conflicts with
+   * its answer.
+   */
   List<FieldError> overtaken() {
     return into.map(view -> revision().overtaken(field -> new LastWord(view).on(field.id())))
         .orElse(List.of());
@@ -126,7 +129,9 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
         .isPresent();
   }
 
-  /** Those who work for one agency refer for it; the business unit refers for any. */
+  /**
+   * Returns the agencies that the caller may refer for: their own, or any for the business unit.
+   */
   private List<Question.Pick> agencies() {
     return caller.framework().agencies().values().stream()
         .filter(a -> caller.runs() || caller.agencies().contains(a.id()))
@@ -163,7 +168,7 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
     return type.referral().asks().stream().filter(a -> a.applies("", facts)).toList();
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked = type.referral().asks().stream().anyMatch(a -> a.field().id().equals(field));
@@ -196,7 +201,7 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
     return lines;
   }
 
-  /** The same as a review in a case that there is. */
+  /** Builds the command that opens the review in an existing case. */
   Command.OnCase opening() {
     return new Command.OpenReview(
         type.id(), agency(), facts().values(), FormAnswers.of(asks(), said).values());

@@ -9,14 +9,14 @@ import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
 /**
- * The form of a referral, and the same to check.
+ * View model of the referral form and its preview.
  *
- * @param into the case that gets another review; empty when the referral begins one
- * @param known what is known of that case and not asked again
- * @param factsHref where that is corrected
- * @param shown what is known of that case, by a mark of each
- * @param sure the days that it asks about
- * @param before cases open to whoever refers, about somebody who seems to be the same
+ * @param into the case that gets another review; empty if the referral opens a new case
+ * @param known the facts already known, which are not asked again
+ * @param factsHref the URL for correcting those facts
+ * @param shown the fingerprints of the known facts, used to detect concurrent edits
+ * @param sure the dates that the user is asked to confirm
+ * @param before the cases accessible to the user that seem to concern the same person
  */
 public record ReferralPage(
     String type,
@@ -38,10 +38,10 @@ public record ReferralPage(
     ErrorSummary wrong,
     List<Before> before) {
 
-  /** That the same person seems to have been referred before. */
+  /** An earlier referral that seems to concern the same person. */
   public record Before(String reference, String href, String when) {}
 
-  /** The same with what is known of earlier referrals. */
+  /** Returns a copy that lists earlier referrals. */
   ReferralPage after(List<Before> earlier) {
     return new ReferralPage(
         type,

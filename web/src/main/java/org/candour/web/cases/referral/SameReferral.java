@@ -16,27 +16,33 @@ import org.candour.web.form.TermsFields;
 import org.candour.web.shared.Done;
 
 /**
- * The same referral, sent again on one day from one browser, is one referral: after Back, after a
- * page was loaded anew, or from another window. It leads to the case that there is.
+ * Deduplicates referrals. An identical referral sent from the same browser on the same day (after
+ * Back, a reload or from another window) leads to the existing case.
  */
 final class SameReferral {
-  /** What a form says of its page and not of the case. */
+  /** The form fields that describe the page state and not the case. */
   private static final Set<String> PAGES = Set.of("shown", "sure", "seen");
 
-  /** The token of a form is the same in every page of one browser, and in no other. */
+  /**
+   * The CSRF token field. Its value identifies the browser, because it is the same on all of that
+   * browser's pages.
+   */
   private static final String BROWSER = "csrf";
 
-  /** The day of a referral ends at four, so that nobody sends one on both sides of its end. */
+  /** The deduplication day ends at 04:00, when a repeat is unlikely to straddle the boundary. */
   private static final Duration NIGHT = Duration.ofHours(4);
 
-  /** What is sent again so soon is a second press: it is answered as the first. */
+  /** A repeat within this time counts as a double click and gets the same response as the first. */
   private static final Duration PRESS = Duration.ofMinutes(1);
 
   private static final int LENGTH = 40;
 
   private SameReferral() {}
 
-  /** The terms of a referral, by a key that goes by what it says and not by its page. */
+  /**
+   * Returns the command options, with an idempotency key derived from the answers instead of from
+   * the page.
+   */
   static Terms terms(Submitted said, String of, Instant now) {
     Terms terms = TermsFields.terms(said);
     String answers =
@@ -52,7 +58,7 @@ final class SameReferral {
     return new Terms(terms.basis(), terms.happened(), terms.why(), terms.seen(), Optional.of(key));
   }
 
-  /** What is said of it: that it was received, or that it had been some time before. */
+  /** Chooses the flash message: the referral was received now, or had already been sent. */
   static Done done(CaseView view, String type, Instant now, Done first) {
     return view.history().stream()
         .filter(entry -> entry.what() instanceof ReviewOpened it && it.type().equals(type))

@@ -9,14 +9,14 @@ import org.candour.pathway.ReviewType;
 import org.candour.time.Civil;
 import org.candour.web.shared.Addresses;
 
-/** A type of review that may be referred for, and by whom. */
+/** A review type that can be referred for, and who may refer. */
 public record TypeLine(
     String name, String href, String says, String by, String rule, String cites, boolean had) {
   static List<TypeLine> of(Caller caller, String address) {
     return of(caller, address, Set.of());
   }
 
-  /** With a word at those that a case has already. */
+  /** Lists the review types, marking those that the case already has. */
   static List<TypeLine> of(Caller caller, String address, Set<String> had) {
     return caller.framework().reviews().values().stream()
         .map(t -> of(t, address, had.contains(t.id())))

@@ -3,9 +3,9 @@ package org.candour.web.cases.referral;
 import java.util.List;
 
 /**
- * The types of review to choose from.
+ * View model of the choice of review type.
  *
- * @param into the case that gets another review; empty when a referral begins one
- * @param back the page of that case
+ * @param into the case that gets another review; empty if the referral opens a new case
+ * @param back the URL of that case
  */
 public record TypesPage(String into, String back, List<TypeLine> types) {}

@@ -1,4 +1,7 @@
-/** Referring a case. Imports shared, form, cases and casework. */
+/**
+ * Pages for referring a case. Depends on the shared web and form helpers, the case pages and the
+ * application layer.
+ */
 @NullMarked
 package org.candour.web.cases.referral;
 

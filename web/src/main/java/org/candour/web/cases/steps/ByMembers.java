@@ -14,7 +14,7 @@ import org.candour.journal.Happening.Agreed;
 import org.candour.pathway.Owner;
 import org.candour.pathway.TimeLimit;
 
-/** What is for a body to say, so that its members agree to it, each for their own part. */
+/** Handles an action that belongs to a body, to which its members agree individually. */
 record ByMembers(CaseView view, StepForm.Place place, Act act, StepStanding standing) {
 
   boolean isFor() {
@@ -48,7 +48,7 @@ record ByMembers(CaseView view, StepForm.Place place, Act act, StepStanding stan
     return new Command.Agree(place.review(), place.step(), its, to, until, reason, answers);
   }
 
-  /** How the body says it, and which of its members have agreed to what so far. */
+  /** Explains how the body agrees, and lists which members have agreed to what so far. */
   List<String> says() {
     if (!isFor()) {
       return List.of();

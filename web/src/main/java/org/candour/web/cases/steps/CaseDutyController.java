@@ -4,7 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 
-/** The same forms for the duties of the case itself, which belong to no review. */
+/** Serves the step forms for the case's own duties, which belong to no review. */
 @Path("p/{partnership}/cases/{reference}/duties/{step}/{act}")
 @Controller
 @RequestScoped

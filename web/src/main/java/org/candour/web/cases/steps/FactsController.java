@@ -28,8 +28,8 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
 /**
- * What is known of a case, to be added to. Nothing is overwritten: each saving is an entry of its
- * own.
+ * Lets the user add to a case's known facts. Nothing is overwritten: each save appends a journal
+ * entry.
  */
 @Path("p/{partnership}/cases/{reference}/facts")
 @Controller

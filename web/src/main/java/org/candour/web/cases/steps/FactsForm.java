@@ -23,7 +23,8 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
 /**
- * The facts of a case as a form: what is known stands in it, and only what is changed is recorded.
+ * The form for a case's facts. It is prefilled with the known values, and only changes are
+ * recorded.
  */
 record FactsForm(CaseView view, Caller caller, Submitted said) {
   private List<Field> fields() {
@@ -60,7 +61,7 @@ record FactsForm(CaseView view, Caller caller, Submitted said) {
         ErrorSummary.of(wrong));
   }
 
-  /** What another person changed while this form was open. */
+  /** Returns an error for each fact that another user changed while this form was open. */
   List<FieldError> overtaken() {
     return revision().overtaken(field -> new LastWord(view).on(field.id()));
   }

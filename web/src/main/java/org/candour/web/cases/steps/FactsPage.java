@@ -6,10 +6,10 @@ import org.candour.web.form.Question;
 import org.candour.web.form.TermsFields;
 
 /**
- * The form for the facts of a case.
+ * View model of the form for a case's facts.
  *
- * @param shown what stands in its fields, by a mark of each
- * @param sure the days that it asks about
+ * @param shown the fingerprints of the displayed values, used to detect concurrent edits
+ * @param sure the dates that the user is asked to confirm
  */
 public record FactsPage(
     String reference,

@@ -10,7 +10,7 @@ import org.candour.engine.progress.ReviewStanding;
 import org.candour.engine.progress.StepStanding;
 import org.candour.pathway.Owner;
 
-/** Which agencies have not answered what they were asked: a word before something is decided. */
+/** Lists the agencies with outstanding returns, as a warning before a decision. */
 public final class NotAnswered {
   private static final Set<Act> DECIDES = Set.of(Act.DECIDE, Act.SETTLE_DISAGREEMENT);
 
@@ -20,7 +20,7 @@ public final class NotAnswered {
     return DECIDES.contains(act) ? of(view, review) : List.of();
   }
 
-  /** Each with what it was asked for. */
+  /** Returns each such agency with what it was asked for. */
   public static List<String> of(CaseView view, String review) {
     return view.assessment().review(review).stream()
         .map(ReviewStanding::steps)

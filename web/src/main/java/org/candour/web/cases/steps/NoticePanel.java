@@ -9,19 +9,19 @@ import org.candour.time.Civil;
 import org.candour.web.shared.Link;
 
 /**
- * A notice that can go by mail, on the page of its step.
+ * The panel on a step's page for a notice that can be emailed.
  *
- * @param action where the button leads; empty where it cannot be sent now
- * @param says how it stands, or what the mail says
- * @param to who gets it
- * @param others who is to be told by no mail from here
- * @param seeTo where to see to what did not go out; without an address for nowhere
+ * @param action the URL that sends it; empty if it cannot be sent now
+ * @param says its delivery status, or a description of the email
+ * @param to the recipients
+ * @param others the parties that must be notified by other means
+ * @param seeTo a link to the failed deliveries; its URL is empty if there are none
  */
 public record NoticePanel(
     String action, List<String> says, List<String> to, List<String> others, Link seeTo) {
   private static final Link NOWHERE = Link.to("", "");
 
-  /** Where there is none. */
+  /** Returns the empty panel, for a step without a notice. */
   static NoticePanel none() {
     return new NoticePanel("", List.of(), List.of(), List.of(), NOWHERE);
   }
@@ -81,7 +81,7 @@ public record NoticePanel(
     return people.stream().map(Person::name).toList();
   }
 
-  /** Whether anything is shown. */
+  /** Whether the panel has any content. */
   public boolean shown() {
     return !says.isEmpty() || !others.isEmpty();
   }

@@ -26,7 +26,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Where somebody says whether what was recorded of a meeting is right. */
+/** Lets a user confirm or dispute what was recorded of a meeting. */
 @Path("p/{partnership}/cases/{reference}/history/{place}/meeting")
 @Controller
 @RequestScoped

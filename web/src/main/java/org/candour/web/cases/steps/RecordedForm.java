@@ -12,12 +12,12 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 
-/** What somebody says of an entry that rests on a meeting. */
+/** A user's confirmation or dispute of an entry that is based on a meeting. */
 record RecordedForm(long place, Submitted said) {
   static final String ANSWER = "answer";
   static final String TEXT = "text";
 
-  /** What may be chosen; who confirms says that it is right. */
+  /** The available answers. A user who confirms the record chooses that it is right. */
   static final List<Answer> ANSWERS =
       List.of(Answer.RIGHT, Answer.NOT_THERE, Answer.VOTED_OTHERWISE);
 
@@ -42,7 +42,7 @@ record RecordedForm(long place, Submitted said) {
     return FieldError.of(reason, ANSWER);
   }
 
-  /** Only when nothing is wrong. */
+  /** Builds the command. Call only if the form is valid. */
   Command.OnCase command() {
     return new Command.AnswerRecord(
         place,

@@ -20,12 +20,12 @@ import org.candour.web.shared.Addresses;
 import org.candour.wording.EntryWords;
 
 /**
- * What was recorded of a meeting, for whoever was there.
+ * View model of a meeting record, for its attendees to check.
  *
- * @param what was decided
+ * @param what the decision
  * @param by who recorded it
- * @param waits whether it counts only once it is confirmed
- * @param people who is recorded as having been there, and how they voted
+ * @param waits whether it takes effect only once confirmed
+ * @param people the recorded attendees and their votes
  */
 public record RecordedPage(
     String caseTitle,
@@ -45,7 +45,7 @@ public record RecordedPage(
     String textError,
     String key,
     ErrorSummary wrong) {
-  /** Somebody who is recorded as having been there. */
+  /** A recorded attendee. */
   public record Present(String name, String as, String vote) {}
 
   static Optional<RecordedPage> of(
@@ -92,7 +92,7 @@ public record RecordedPage(
         ErrorSummary.of(wrong));
   }
 
-  /** Whoever was there, and the business unit, which confirms. */
+  /** Whether the user may respond: an attendee, or the business unit, which confirms the record. */
   private static boolean isAsked(CaseView view, Sitting sitting) {
     PersonId person = view.caller().who().person();
     return view.caller().runs()

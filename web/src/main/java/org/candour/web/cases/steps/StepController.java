@@ -36,17 +36,17 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.eclipse.microprofile.config.Config;
 
-/** One form for each thing that may be done on a step of a review. */
+/** Serves the form for each action on a step of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/{act}")
 @Controller
 @RequestScoped
 public class StepController {
   private static final String TEMPLATE = "cases/steps/step.vm";
 
-  /** What a duty is done by. */
+  /** The action that completes a duty. */
   private static final String DO = "do";
 
-  /** Sends a notice by mail, from the page on which it is recorded otherwise. */
+  /** The action that emails a notice, from the page on which the duty is otherwise recorded. */
   private static final String NOTICE = "notice";
 
   @Inject Casework casework;
@@ -60,7 +60,7 @@ public class StepController {
   @PathParam("reference")
   String reference = "";
 
-  /** Empty for a duty of the case itself. */
+  /** The review id; empty for a duty of the case itself. */
   @PathParam("review")
   @DefaultValue(ReviewType.OF_CASE)
   String review = ReviewType.OF_CASE;
@@ -143,7 +143,10 @@ public class StepController {
         });
   }
 
-  /** It cannot be done any more: it was done by the first press, or by somebody who was quicker. */
+  /**
+   * Responds when the action is no longer available, after a double submission or because another
+   * user did it first.
+   */
   private Response done(CaseView view, Submitted said) {
     StepOf its = new StepOf(review, step);
     String address = CaseHead.address(view.caller(), reference);
@@ -163,7 +166,7 @@ public class StepController {
         status, TEMPLATE, CaseHead.below(view, page.heading()).failing(!wrong.isEmpty()), page);
   }
 
-  /** None where this service sends no mail. */
+  /** Returns the notice panel, which is empty if this installation sends no email. */
   private NoticePanel notice(CaseView view) {
     boolean sends = config.getOptionalValue("candour.mail.host", String.class).isPresent();
     return sends && act.equals(DO)

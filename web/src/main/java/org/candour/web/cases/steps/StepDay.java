@@ -17,15 +17,15 @@ import org.candour.web.form.Question;
 import org.candour.web.form.Submitted;
 
 /**
- * The day that an act on a step asks for: a new last day, or the day that the step is planned for.
+ * The date field of an action on a step: a new deadline, or the date planned for the step.
  *
  * @param review the review that the step belongs to
  */
 record StepDay(Act act, ReviewStanding review, StepStanding step, Submitted said) {
-  /** The field that says of which day it was said what stands against it. */
+  /** The hidden field that holds the date about which the user was already warned. */
   private static final String MEANT = "meant";
 
-  /** Its field; empty when the act asks for no day. */
+  /** Returns the field name, or empty if the action needs no date. */
   String field() {
     return switch (act) {
       case EXTEND -> "until";
@@ -38,7 +38,7 @@ record StepDay(Act act, ReviewStanding review, StepStanding step, Submitted said
     return !field().isEmpty();
   }
 
-  /** For a page. */
+  /** Builds the view model. */
   StepPage.Day shown(List<FieldError> wrong) {
     Submitted its = asked() ? said : Submitted.nothing();
     return new StepPage.Day(
@@ -58,7 +58,7 @@ record StepDay(Act act, ReviewStanding review, StepStanding step, Submitted said
     return Dated.read(field(), said).when().map(When::day);
   }
 
-  /** What is to be said of the day before it is set: whoever sends it again means it. */
+  /** Returns the warnings about the date. Submitting the same date again confirms it. */
   private List<String> notes(LocalDate day) {
     Stream<String> closed =
         Stream.concat(step.due().stream(), review.due().stream())
@@ -88,7 +88,7 @@ record StepDay(Act act, ReviewStanding review, StepStanding step, Submitted said
     return Stream.concat(closed, following).toList();
   }
 
-  /** What is wrong with it as it was sent. */
+  /** Validates the submitted date. */
   List<FieldError> wrong() {
     String called = act == Act.EXTEND ? "new date" : "day";
     Dated day = Dated.read(field(), said);
@@ -110,7 +110,7 @@ record StepDay(Act act, ReviewStanding review, StepStanding step, Submitted said
             day.wrong().map(w -> "The " + called + " " + w).orElse("Enter the " + called)));
   }
 
-  /** The day, once {@link #wrong} has nothing to say. */
+  /** Returns the date. Call only after {@link #wrong} has returned no errors. */
   When day() {
     return Dated.read(field(), said).when().orElseThrow();
   }

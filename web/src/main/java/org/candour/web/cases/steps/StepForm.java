@@ -29,7 +29,9 @@ import org.candour.web.form.TermsFields;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
-/** A form for an act on a step: what it asks, what was said, and the command it makes. */
+/**
+ * The form for an action on a step: its questions, the submitted answers and the resulting command.
+ */
 final class StepForm {
   private static final Set<Act> GIVE_A_REASON =
       Set.of(Act.EXTEND, Act.RAISE_DISAGREEMENT, Act.ESCALATE_DISAGREEMENT);
@@ -41,7 +43,7 @@ final class StepForm {
   private final Offer offer;
   private final StepStanding standing;
 
-  /** Which act on which step of which review. */
+  /** Identifies an action on a step of a review. */
   record Place(String review, String step, String act) {
     boolean is(Act kind) {
       return kind.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(act);
@@ -63,7 +65,7 @@ final class StepForm {
     this.standing = standing;
   }
 
-  /** The form, if that act is on offer. */
+  /** Returns the form, or empty if the action is not offered. */
   static Optional<StepForm> of(CaseView view, Caller caller, Place place, Submitted said) {
     return view.assessment()
         .review(place.review())
@@ -78,7 +80,7 @@ final class StepForm {
                                 .map(o -> new StepForm(view, caller, place, said, o, s))));
   }
 
-  /** Several limits of one step that may be moved are the options of one form. */
+  /** Merges two offers, so that a step's extendable limits become options of one form. */
   private static Offer together(Offer one, Offer other) {
     List<Offer.Choice> options = new ArrayList<>(one.options());
     options.addAll(other.options());
@@ -135,12 +137,14 @@ final class StepForm {
     };
   }
 
-  /** The next rung is the only one there is, so there is nothing to choose. */
+  /**
+   * Returns the options to display. Escalation has none, because it always goes to the next level.
+   */
   private List<Offer.Choice> shown() {
     return offer.act() == Act.ESCALATE_DISAGREEMENT ? List.of() : offer.options();
   }
 
-  /** When questions differ by option, the option is chosen on a page of its own. */
+  /** Whether the option is chosen on a separate page first, because the questions depend on it. */
   private boolean choosesFirst() {
     return !offer.options().isEmpty()
         && offer.asks().stream().anyMatch(a -> !a.onlyFor().isEmpty());
@@ -167,7 +171,8 @@ final class StepForm {
   }
 
   /**
-   * Where each agency that is asked owes an answer: those that still owe, and whose answer this is.
+   * Returns the agencies that still owe an answer, for choosing whose answer this is. Empty unless
+   * the step is answered by agencies.
    */
   private List<Question.Pick> agencies() {
     if (offer.act() != Act.DO || !(standing.step().owner() instanceof Owner.ByAgency)) {
@@ -188,7 +193,7 @@ final class StepForm {
     return sent.isEmpty() ? caller.agencies().contains(agency) : sent.equals(agency);
   }
 
-  /** What the form itself finds wrong, before the engine is asked. */
+  /** Validates the input before the command goes to the engine. */
   List<FieldError> wrong() {
     List<FieldError> wrong = new ArrayList<>();
     if (!shown().isEmpty() && chosen().isEmpty()) {
@@ -215,7 +220,7 @@ final class StepForm {
     };
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked = offer.asks().stream().anyMatch(a -> a.field().id().equals(field));

@@ -10,15 +10,14 @@ import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
 /**
- * The form for one act on a step.
+ * View model of the form for one action on a step.
  *
- * @param together how a body says it, and who of its members has agreed to what
- * @param notAnswered which agencies have not answered what they were asked, where this is a
- *     decision
- * @param choosing whether only the option is chosen now, and the questions come next
- * @param day the day that is asked for, if one is
- * @param notice how it goes by mail, where it is a notice
- * @param chosen the label of the option chosen on the page before; empty when it is chosen here
+ * @param together how a body agrees, and which members have agreed to what
+ * @param notAnswered for a decision, the agencies with outstanding returns
+ * @param choosing whether this page only chooses the option, with the questions to follow
+ * @param day the date field, if there is one
+ * @param notice the email panel, if the step is a notice
+ * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
  */
 public record StepPage(
     String reference,
@@ -47,7 +46,7 @@ public record StepPage(
     NoticePanel notice) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
-  /** Where files are attached to this step of a review; empty for a duty of the case itself. */
+  /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
   public String files() {
     Matcher its = STEP.matcher(action);
     return its.matches()
@@ -56,10 +55,10 @@ public record StepPage(
   }
 
   /**
-   * A day that the form asks for.
+   * A date field of the form.
    *
-   * @param name its field; empty when no day is asked for
-   * @param meant the day as it was sent: sent again, it is meant, whatever was said of it
+   * @param name the field name; empty if no date is needed
+   * @param meant the date as submitted; submitting it again confirms it despite any warning
    */
   public record Day(
       String name, String legend, String hint, Question.Parts parts, String error, String meant) {}

@@ -20,7 +20,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** A body: how often it meets, what stands with it, and what stands on its agendas. */
+/** The page of a body: its meeting programme, duties and standing agenda items. */
 @Path("p/{partnership}/bodies/{body}")
 @Controller
 @RequestScoped

@@ -18,12 +18,11 @@ import org.candour.web.shared.Page;
 import org.candour.web.shared.ReasonView;
 
 /**
- * A body as its page shows it: its programme of meetings, the duties that stand with it, and what
- * stands on its agendas.
+ * View model of a body: its meeting programme, duties and standing agenda items.
  *
- * @param day the day it is shown for
- * @param call where a meeting of it is set
- * @param attended how often its members came in the last twelve months, for those who may know
+ * @param day the date for which it is shown
+ * @param call the URL for scheduling a meeting
+ * @param attended its members' attendance in the last twelve months, for users who may see it
  */
 public record BodyPage(
     String name,
@@ -35,9 +34,9 @@ public record BodyPage(
     List<Item> agenda,
     List<AttendedRow> attended) {
   /**
-   * Something that stands on its agendas.
+   * A standing agenda item.
    *
-   * @param when in which meetings, in words
+   * @param when the meetings at which it is taken, as text
    */
   public record Item(String name, String when, ReasonView rule) {}
 
@@ -54,17 +53,17 @@ public record BodyPage(
         List.of());
   }
 
-  /** The same with how often its members came. */
+  /** Returns a copy with the members' attendance. */
   BodyPage attended(List<AttendedRow> its) {
     return new BodyPage(name, day, call, programme, missed, duties, agenda, its);
   }
 
-  /** What stands on an agenda, as pages show it. */
+  /** Maps standing agenda items to view models. */
   public static List<Item> items(List<AgendaItem> agenda) {
     return agenda.stream().map(BodyPage::item).toList();
   }
 
-  /** What a body is called; for what stands with none, the partnership. */
+  /** Returns the body's name, or the partnership's for duties that belong to no body. */
   static String name(BodyView view) {
     return view.framework().body(view.body()).map(Body::name).orElse(view.framework().name());
   }
@@ -82,14 +81,14 @@ public record BodyPage(
     return new Item(item.words(), when, ReasonView.of(item.rule()));
   }
 
-  /** The frame of a page below the meetings. */
+  /** Returns the layout of a page below the meeting list. */
   static Page frame(Caller caller, String title) {
     return Page.of(caller, MenuSection.MEETINGS, title)
         .under(
             Link.to("Meetings", Addresses.of("p", caller.who().partnership().value(), "meetings")));
   }
 
-  /** The address of a body. */
+  /** Returns the URL of a body. */
   public static String address(Caller caller, String body) {
     return Addresses.of("p", caller.who().partnership().value(), "bodies", body);
   }

@@ -5,12 +5,12 @@ import java.util.List;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.request.Caller;
 
-/** Every duty outside any one review, by the body with which it stands. */
+/** View model of all duties that belong to no review, grouped by body. */
 public record DutiesPage(String partnership, List<Group> groups) {
   /**
-   * The duties that stand with one body.
+   * The duties of one body.
    *
-   * @param href the page of the body; empty for those that stand with none
+   * @param href the URL of the body's page; empty for the partnership's own duties
    */
   public record Group(String id, String name, String href, List<DutyPanel> duties) {}
 

@@ -37,7 +37,7 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 import org.jspecify.annotations.Nullable;
 
-/** The duties outside any one review, saying that one was done, and taking that back. */
+/** Lists the standing duties, records that one was done, and withdraws such a record. */
 @Path("p/{partnership}/duties")
 @Controller
 @RequestScoped
@@ -181,7 +181,10 @@ public class DutyController {
         .orElseThrow(NotFoundException::new);
   }
 
-  /** Back to the page of the body; for what stands with none, to all the duties. */
+  /**
+   * Returns the URL to go back to: the body's page, or the duty list for a duty that belongs to no
+   * body.
+   */
   static String back(Caller caller, BodyView view) {
     return view.body().isEmpty() ? list(caller) : BodyPage.address(caller, view.body());
   }

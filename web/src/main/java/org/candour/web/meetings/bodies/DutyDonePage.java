@@ -4,7 +4,7 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
-/** The form for a duty that was done, as its page shows it. */
+/** View model of the form that records a standing duty as done. */
 public record DutyDonePage(
     String body,
     String name,

@@ -12,7 +12,7 @@ import org.candour.web.form.Submitted;
 import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
-/** The form that says that a duty outside any one review was done. */
+/** The form that records a standing duty as done. */
 record DutyForm(StandingDuty duty, String body, String action, String back, Submitted said) {
 
   DutyDonePage page(List<FieldError> wrong) {
@@ -34,7 +34,7 @@ record DutyForm(StandingDuty duty, String body, String action, String back, Subm
         duty.id(), Optional.of(said.text(DutyDone.NOTE)).filter(t -> !t.isEmpty()));
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(

@@ -17,10 +17,10 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
 /**
- * A duty that stands outside any one review, as a page shows it.
+ * View model of a standing duty, which belongs to no review.
  *
- * @param notCounted what was taken back and still holds a note, for whoever may erase it
- * @param href where it is recorded as done; empty for whoever may not
+ * @param notCounted the withdrawn entries that still hold a note, for users who may erase it
+ * @param href the URL for recording it as done; empty if the user may not
  */
 public record DutyPanel(
     String id,
@@ -35,11 +35,11 @@ public record DutyPanel(
     List<Line> notCounted,
     String href) {
   /**
-   * A time it was done.
+   * One completion of the duty.
    *
-   * @param note what came of it; empty when nothing was said
-   * @param href where it is taken back; empty for whoever may not
-   * @param erase where the note is erased; empty for whoever may not, and when there is none
+   * @param note the outcome; empty if none was given
+   * @param href the URL for withdrawing it; empty if the user may not
+   * @param erase the URL for erasing the note; empty if there is none or the user may not
    */
   public record Line(long place, String when, String by, String note, String href, String erase) {}
 
@@ -67,7 +67,7 @@ public record DutyPanel(
         .toList();
   }
 
-  /** Where a duty is recorded as done. */
+  /** Returns the URL for recording a duty as done. */
   static String address(Caller caller, String duty) {
     return Addresses.of("p", caller.who().partnership().value(), "duties", duty);
   }

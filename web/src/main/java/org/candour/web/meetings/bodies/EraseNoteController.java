@@ -38,7 +38,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** Erasing what was said when a duty outside any one review was done. */
+/** Erases the note recorded with the completion of a standing duty. */
 @Path("p/{partnership}/duties/{duty}/{place: \\d{1,9}}/erase")
 @Controller
 @RequestScoped

@@ -8,7 +8,7 @@ import org.candour.time.Civil;
 import org.candour.web.shared.Badge;
 import org.candour.web.shared.ReasonView;
 
-/** One time that something is asked for, and how it stands. */
+/** One occurrence of a recurring obligation, with its status. */
 public record Round(Badge badge, String says, ReasonView rule) {
 
   static Round of(Recurring recurring, Instant now) {
@@ -26,12 +26,12 @@ public record Round(Badge badge, String says, ReasonView rule) {
     };
   }
 
-  /** Those that can still be seen to, or were: what passed for good is told apart. */
+  /** Returns the occurrences that are still open or were met. Missed ones are listed separately. */
   static List<Round> standing(List<Recurring> all, Instant now) {
     return all.stream().filter(r -> !missed(r)).map(r -> of(r, now)).toList();
   }
 
-  /** Those whose time passed for good. */
+  /** Returns the occurrences that were missed and can no longer be met. */
   static List<Round> missed(List<Recurring> all, Instant now) {
     return all.stream().filter(Round::missed).map(r -> of(r, now)).toList();
   }

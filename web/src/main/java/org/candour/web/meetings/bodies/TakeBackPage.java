@@ -2,7 +2,7 @@ package org.candour.web.meetings.bodies;
 
 import org.candour.web.form.ErrorSummary;
 
-/** Whether an entry that a duty was done is taken back. */
+/** View model of the confirmation for withdrawing a duty's completion. */
 public record TakeBackPage(
     String body,
     String name,

@@ -1,6 +1,6 @@
 /**
- * What comes round in bodies outside any one review: how often they meet, and duties that stand
- * with them or with none.
+ * Pages for what recurs outside any review: how often bodies meet, and the duties of a body or of
+ * the partnership.
  */
 @NullMarked
 package org.candour.web.meetings.bodies;

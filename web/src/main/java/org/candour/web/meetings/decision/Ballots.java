@@ -18,7 +18,9 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Line;
 import org.candour.web.form.Submitted;
 
-/** A vote each for those who may vote on an item. A person in two seats has one. */
+/**
+ * The vote fields of an item, one per eligible voter. A person who holds two seats has one vote.
+ */
 record Ballots(
     MeetingView meeting,
     ItemStanding item,
@@ -48,7 +50,7 @@ record Ballots(
     return new DecisionPage.Ballot(field, who, what, said.text(field));
   }
 
-  /** Whoever chairs, where the framework gives them a second vote at a tie on this business. */
+  /** Returns the chair, if the framework gives them a casting vote on this business. */
   private Stream<Attendee> casting() {
     return constitution()
         .map(Constitution::voting)
@@ -63,7 +65,7 @@ record Ballots(
     return meeting.names().getOrDefault(a.person().value(), a.shownAs());
   }
 
-  /** What the framework says of voting, in words. */
+  /** Returns the framework's voting rule as text. */
   String rule() {
     return constitution().map(c -> c.voting().words()).orElse("");
   }
@@ -80,7 +82,7 @@ record Ballots(
         .toList();
   }
 
-  /** What is no vote. */
+  /** Validates the submitted votes. */
   List<FieldError> wrong() {
     boolean unknown =
         list().stream()

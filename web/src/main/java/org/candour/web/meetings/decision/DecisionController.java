@@ -34,8 +34,8 @@ import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
 /**
- * Deciding an item at a meeting: the option, the questions and votes, a look over it all, then the
- * record.
+ * Decides an item at a meeting: choose the option, enter the answers and votes, check them and
+ * submit.
  */
 @Path("p/{partnership}/meetings/{body}/{meeting}/items/{item}")
 @Controller

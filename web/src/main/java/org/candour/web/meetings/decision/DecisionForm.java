@@ -36,7 +36,10 @@ import org.candour.web.meetings.MeetingPage;
 import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
 
-/** A decision at a meeting: what it asks, what was said so far, and the command it makes. */
+/**
+ * The form for a decision at a meeting: its questions, the answers so far and the resulting
+ * command.
+ */
 record DecisionForm(
     MeetingView meeting,
     ItemStanding item,
@@ -58,7 +61,10 @@ record DecisionForm(
                     .map(s -> new DecisionForm(meeting, item, view, r, s, caller, said)));
   }
 
-  /** What the body decides, or what it answers to a decision of others, put like a decision. */
+  /**
+   * Returns the step as a decision. An endorsement of another party's decision is presented as one
+   * too.
+   */
   private static Optional<Step.Decision> decided(Step step) {
     if (step instanceof Step.Endorsement its) {
       return Optional.of(
@@ -125,8 +131,8 @@ record DecisionForm(
   }
 
   /**
-   * Who settles a disagreement in this case; the name of the ladder while that is not known. For a
-   * body that has one already: who has it next.
+   * Returns who settles a disagreement in this case, or the name of the escalation path if that is
+   * not yet known. If this body already has the disagreement, returns who gets it next.
    */
   private String ladder() {
     Facts facts = view.assessment().facts();
@@ -144,7 +150,7 @@ record DecisionForm(
     return owner.map(Owner::name).orElse(ladder.name());
   }
 
-  /** Where a disagreement is that this body has to settle, or has settled. */
+  /** Returns the escalation level of a disagreement that this body must settle or has settled. */
   private Optional<OnLadder> rung() {
     return review
         .step(step.id())
@@ -157,7 +163,7 @@ record DecisionForm(
         && its.body().equals(meeting.standing().body());
   }
 
-  /** What this settles, in words; empty when the body decides in its turn. */
+  /** Describes the disagreement that this decision settles; empty for an ordinary decision. */
   private String settles() {
     return rung().isEmpty()
         ? ""
@@ -262,7 +268,7 @@ record DecisionForm(
     return wrong;
   }
 
-  /** A reason from the engine at the field it speaks of. */
+  /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError wrong(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked = step.asks().stream().anyMatch(a -> a.field().id().equals(field));

@@ -11,14 +11,14 @@ import org.candour.web.meetings.ChallengeView;
 import org.candour.web.shared.ReasonView;
 
 /**
- * The pages of a decision: what may be chosen, what must be answered, who votes how, and all of it
- * to check.
+ * View model of the stages of a decision: options, questions, votes and the final check.
  *
- * @param quorum how the meeting stands, in words
- * @param settles which disagreement it settles, in words; empty when the body decides in its turn
- * @param challenges what a scrutineer challenges in the case and nobody has answered
- * @param adoptable reports without effect that this decision may adopt
- * @param ladder where a disagreement goes, empty when the framework sets none or it goes no further
+ * @param quorum the quorum status, as text
+ * @param settles the disagreement that it settles; empty for an ordinary decision
+ * @param challenges the scrutineer's unanswered challenges in the case
+ * @param adoptable the reports without effect that this decision may adopt
+ * @param ladder where a disagreement is escalated; empty if the framework sets no path or there is
+ *     no higher level
  */
 public record DecisionPage(
     String reference,
@@ -51,6 +51,6 @@ public record DecisionPage(
     List<Carried> carried,
     TermsFields manner,
     ErrorSummary wrong) {
-  /** One vote. */
+  /** One voter's field. */
   public record Ballot(String name, String label, String sub, String cast) {}
 }

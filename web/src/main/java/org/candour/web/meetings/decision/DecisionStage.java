@@ -2,7 +2,7 @@ package org.candour.web.meetings.decision;
 
 import java.util.Locale;
 
-/** The pages of a decision. */
+/** The stages of the decision form. */
 enum DecisionStage {
   CHOOSE,
   ANSWER,

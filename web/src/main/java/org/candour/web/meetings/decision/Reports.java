@@ -7,9 +7,10 @@ import org.candour.journal.Entry;
 import org.candour.journal.Happening;
 
 /**
- * Reports of this same decision that had no effect, which a valid decision may adopt.
+ * Finds earlier reports of the same decision that had no effect, which a valid decision may adopt.
  *
- * @param settles whether it settles a disagreement, and so adopts only what settled it before
+ * @param settles whether the decision settles a disagreement, and so can adopt only earlier
+ *     settlements
  */
 record Reports(CaseView view, ItemStanding item, boolean settles) {
   List<Entry> of(String option) {

@@ -1,4 +1,7 @@
-/** Deciding an item at a meeting. Imports shared, form, cases, meetings and casework. */
+/**
+ * Pages for deciding an item at a meeting. Depends on the shared web and form helpers, the case and
+ * meeting pages, and the application layer.
+ */
 @NullMarked
 package org.candour.web.meetings.decision;
 

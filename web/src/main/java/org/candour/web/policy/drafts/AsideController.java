@@ -18,7 +18,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The drafts that were set aside: what is in each, and whether it is still wanted. */
+/** Lists the drafts that were set aside, with their changes and whether they still seem needed. */
 @Path("p/{partnership}/policy/draft/aside")
 @Controller
 @RequestScoped

@@ -6,22 +6,22 @@ import org.candour.casework.request.Caller;
 import org.candour.time.Civil;
 
 /**
- * The drafts that were set aside.
+ * View model of the drafts that were set aside.
  *
- * @param runs whether whoever looks may go on with them, or throw them away
- * @param open whether another draft is being written, so that none can be gone on with
- * @param left the ids of those that may be left over, where they are several
+ * @param runs whether the user may resume or discard them
+ * @param open whether another draft is open, so that none can be resumed
+ * @param left the drafts that seem obsolete, if there are several
  */
 public record AsidePage(
     String title, String action, boolean runs, boolean open, List<Row> drafts, List<Row> left) {
   static final String TITLE = "Drafts that were set aside";
 
   /**
-   * One of them.
+   * One draft.
    *
    * @param seen its newest revision
-   * @param by who wrote in it last, and when
-   * @param left why it may be left over; empty where nothing tells that
+   * @param by who last edited it, and when
+   * @param left why it seems obsolete; empty if nothing suggests that
    */
   public record Row(
       String id, int seen, String title, String by, String left, List<ChangeView> changes) {

@@ -12,16 +12,16 @@ import org.candour.config.form.ReadDraft;
 import org.candour.config.plain.PlainPolicy;
 
 /**
- * A part that two people changed.
+ * A merge conflict: a section that two users changed.
  *
- * @param part what it is
- * @param newest what stands there now; empty where it was taken out
+ * @param part the name of the section
+ * @param newest its current content; empty if it was removed
  */
 public record ClashView(String part, String newest, String mine) {
   /**
-   * Each part, in sentences where they differ.
+   * Returns each conflict, as plain-language sentences where those differ.
    *
-   * @param newest the text that has theirs; the draft has what would be saved
+   * @param newest the text with the other user's changes; the draft holds what would be saved
    */
   static List<ClashView> all(DraftView draft, String newest) {
     return between(draft.clashes(), newest, draft.policy().text());
@@ -41,7 +41,9 @@ public record ClashView(String part, String newest, String mine) {
         .toList();
   }
 
-  /** What an old file would undo, in sentences as far as there are any. */
+  /**
+   * Returns the changes that uploading an outdated file would revert, as sentences where possible.
+   */
   static List<ClashView> undone(OlderText file, DraftView draft) {
     return file.undoes().isEmpty()
         ? all(draft.against(file.policy(), file.clashes()), draft.policy().text())

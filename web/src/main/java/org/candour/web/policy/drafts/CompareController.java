@@ -19,7 +19,7 @@ import org.candour.edge.Paced;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** What two texts of the policy say differently: versions, the draft, templates. */
+/** Compares two policy texts, each of which is a version, the draft or a template. */
 @Path("p/{partnership}/policy/versions/compare")
 @Controller
 @RequestScoped

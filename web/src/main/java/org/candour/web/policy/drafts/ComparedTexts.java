@@ -11,15 +11,15 @@ import org.candour.casework.request.Caller;
 import org.candour.casework.store.policy.PolicyText;
 import org.candour.web.shared.Link;
 
-/** What can be compared with what: the draft, every version, and the templates. */
+/** Looks up the policy texts that can be compared: the draft, every version and the templates. */
 record ComparedTexts(Casework casework, Caller caller) {
   static final String DRAFT = "draft";
 
   /**
-   * One of them.
+   * One comparable text.
    *
-   * @param key by which the address names it: its number, {@code draft}, or the template's name
-   * @param name within a sentence
+   * @param key its identifier in the URL: the version number, {@code draft} or the template's id
+   * @param name its name for use within a sentence
    */
   record Text(String key, String name, PolicyText policy) {
     static Text of(TemplateView one) {
@@ -32,7 +32,7 @@ record ComparedTexts(Casework casework, Caller caller) {
     }
   }
 
-  /** Nothing where there is none that they may see. */
+  /** Returns the text with the given key, or empty if there is none that the caller may see. */
   Optional<Text> of(String key) {
     if (key.equals(DRAFT)) {
       return open().map(its -> new Text(DRAFT, "the draft", its.policy()));
@@ -46,7 +46,7 @@ record ComparedTexts(Casework casework, Caller caller) {
     return casework.drafts().open(caller.who());
   }
 
-  /** The draft and the versions, the newest first, then the templates. */
+  /** Returns the draft, the versions (newest first) and then the templates. */
   List<Link> choices() {
     List<Link> choices = new ArrayList<>();
     open().ifPresent(its -> choices.add(Link.to("The draft", DRAFT)));

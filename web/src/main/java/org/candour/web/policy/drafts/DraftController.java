@@ -34,7 +34,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The draft as a whole: what has changed, what to do next, and how one is begun. */
+/** The draft's overview page: what has changed, what to do next, or how to start a draft. */
 @Path("p/{partnership}/policy/draft")
 @Controller
 @RequestScoped
@@ -87,7 +87,9 @@ public class DraftController {
             ? ClashView.all(it.now(), latest(caller))
             : List.of();
     if (command instanceof Command.ThrowAwayDrafts && outcome instanceof Outcome.NotFound) {
-      return Pages.goTo(PolicyAddress.aside(caller)); // somebody, or a second press, was quicker
+      return Pages.goTo(
+          PolicyAddress.aside(
+              caller)); // Already discarded, by another user or by a double submission.
     }
     return OutcomePage.of(
         outcome,
@@ -109,7 +111,7 @@ public class DraftController {
                 said));
   }
 
-  /** The version that a draft is brought up to date with. */
+  /** Returns the text of the version that the draft would be updated to. */
   private String latest(Caller caller) {
     return casework
         .drafts()
@@ -150,7 +152,10 @@ public class DraftController {
         .orElseGet(() -> new Command.UpdateDraft(draft, keeps));
   }
 
-  /** With the version of this number, the template of this name, or the version in force. */
+  /**
+   * Builds the command that starts a draft from a version number, a template id or, if empty, the
+   * version in force.
+   */
   private static Command.OnPolicy begin(String with) {
     Optional<Integer> version = number(with);
     return version.isPresent() || with.isEmpty()

@@ -21,20 +21,20 @@ import org.candour.web.policy.Answered;
 import org.candour.web.shared.Link;
 
 /**
- * The draft that is being written, or how to begin one.
+ * View model of the open draft, or of the options for starting one.
  *
- * @param draft its id; empty when none is being written
- * @param returned why it was returned to be changed, the newest first
- * @param behind what it lacks of other versions, or has of one that was withdrawn
- * @param update what brings it in line with them
- * @param to the version that it then goes by; empty where none follows
- * @param runs whether whoever looks may change anything
- * @param aside drafts that wait to be taken up again
- * @param versions with which a draft can begin
- * @param templates with which it can begin too, each with whom it is for
- * @param clashes parts that a newer version and the draft both changed
- * @param waiting the version that waits for approval
- * @param asked the part that somebody wants to change once a draft is begun
+ * @param draft its id; empty if no draft is open
+ * @param returned the reasons why it was returned for changes, newest first
+ * @param behind notes on changes that it lacks from other versions or retains from a withdrawn one
+ * @param update the label of the button that updates it
+ * @param to the version that it would then be based on; empty if there is none
+ * @param runs whether the user may change anything
+ * @param aside the drafts that were set aside
+ * @param versions the versions that a draft can start from
+ * @param templates the templates that it can start from, each with its intended audience
+ * @param clashes the merge conflicts with a newer version
+ * @param waiting the version awaiting approval
+ * @param asked the section that the user wants to edit once a draft is started
  */
 public record DraftPage(
     String action,
@@ -58,9 +58,9 @@ public record DraftPage(
     ErrorSummary wrong) {
 
   /**
-   * What somebody changed at once.
+   * One saved revision.
    *
-   * @param undo its number, to take it back; 0 where there is nothing to take back
+   * @param undo its number, for undoing it; 0 if there is nothing to undo
    */
   public record Saved(String what, String by, int undo, List<ChangeView> changes) {}
 
@@ -147,7 +147,7 @@ public record DraftPage(
     return new Link(words, Integer.toString(one.version()), one.stands() == Stands.IN_FORCE);
   }
 
-  /** The newest first. */
+  /** Returns the saved revisions, newest first. */
   private static List<Saved> saves(DraftView draft) {
     List<Saved> saves = new ArrayList<>();
     for (RevisionRow one : draft.revisions()) {

@@ -9,15 +9,18 @@ import org.candour.config.edit.Layout;
 import org.candour.web.shared.Link;
 
 /**
- * Which text of a draft is written: the policy, one part of it alone, or the examples beside it.
+ * Selects the text of a draft to edit: the policy, one section of it, or its examples.
  *
- * @param part the path of the part; empty for the whole
+ * @param part the path of the section; empty for the whole document
  */
 record DraftText(String what, String part) {
   static final String POLICY = "policy";
   static final String EXAMPLES = "examples";
 
-  /** What stands at the first level, and each body and type of review. */
+  /**
+   * Matches the sections that can be edited separately: top-level keys, each body and each review
+   * type.
+   */
   private static final Predicate<String> ALONE =
       Pattern.compile("[^.\\[]+|(bodies|reviews)[.][^.\\[]+").asMatchPredicate();
 
@@ -25,7 +28,7 @@ record DraftText(String what, String part) {
     return what.equals(EXAMPLES);
   }
 
-  /** The whole document that it is of. */
+  /** Returns a selector for the whole document. */
   DraftText whole() {
     return new DraftText(what, "");
   }
@@ -34,7 +37,7 @@ record DraftText(String what, String part) {
     return examples() ? policy.examples() : policy.text();
   }
 
-  /** The parts of a policy that can be written alone, by their paths. */
+  /** Returns the separately editable sections of a policy, with their paths. */
   static List<Link> parts(PolicyText policy) {
     return Layout.of(policy.text()).stream()
         .flatMap(layout -> layout.paths().stream().filter(ALONE).map(path -> part(layout, path)))
@@ -46,7 +49,7 @@ record DraftText(String what, String part) {
     return Link.to(path.replaceFirst("[.].*", "") + name, path);
   }
 
-  /** The text as it stands; empty where there is no such part. */
+  /** Returns the selected text, or empty if there is no such section. */
   Optional<String> of(PolicyText policy) {
     String whole = document(policy);
     return part.isEmpty()
@@ -54,7 +57,7 @@ record DraftText(String what, String part) {
         : Layout.of(whole).flatMap(layout -> layout.text(part));
   }
 
-  /** The policy with this text in its place. */
+  /** Returns the policy with the selected text replaced. */
   PolicyText with(String text, PolicyText policy) {
     String whole =
         part.isEmpty()
@@ -67,7 +70,7 @@ record DraftText(String what, String part) {
         : new PolicyText(whole, policy.examples());
   }
 
-  /** Browsers send every line with the end that Windows writes: it stays what it was. */
+  /** Restores the original line endings, because browsers submit CRLF. */
   static String asWritten(String sent, String old) {
     String plain = sent.replace("\r\n", "\n");
     return old.contains("\r\n") ? plain.replace("\n", "\r\n") : plain;

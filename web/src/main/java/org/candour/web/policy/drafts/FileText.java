@@ -13,10 +13,10 @@ import org.candour.web.policy.SeenRevision;
 import org.candour.web.upload.ChosenFile;
 
 /**
- * The text of a file that somebody chose.
+ * The text of an uploaded policy file.
  *
- * @param revision of the draft that it was downloaded from, as far as its name tells
- * @param wrong why there is none
+ * @param revision the draft revision that it was downloaded from, if its name shows that
+ * @param wrong the errors, if it could not be read
  */
 record FileText(String text, Optional<Integer> revision, List<FieldError> wrong) {
   static final String FIELD = "file";
@@ -67,12 +67,15 @@ record FileText(String text, Optional<Integer> revision, List<FieldError> wrong)
         List.of(FieldError.of(Reason.input(FIELD, says).toMend(mend), FIELD)));
   }
 
-  /** What it is called when it is downloaded. */
+  /** Returns the file name for a download. */
   static String name(String what, DraftRow draft) {
     return what + "-" + SeenRevision.of(draft, draft.revision()) + ".yaml";
   }
 
-  /** Browsers and people add to a name: what others saved since is kept as long as this stays. */
+  /**
+   * Finds the revision anywhere in the file name, because browsers and users add to names. The
+   * revision lets later edits by others be merged.
+   */
   private static Optional<Integer> revision(String name, DraftRow draft) {
     return SeenRevision.within(name, draft)
         .filter(revision -> revision > 0 && revision <= draft.revision());

@@ -5,10 +5,10 @@ import org.candour.casework.policy.Kept;
 import org.candour.time.Civil;
 
 /**
- * What stays of a version that is withdrawn.
+ * The changes of a withdrawn version that remain in another version.
  *
- * @param of the version that is withdrawn
- * @param version the one that has its changes too
+ * @param of the withdrawn version
+ * @param version the version that also has its changes
  */
 public record KeptView(int of, int version, String from, List<ChangeView> changes) {
   static List<KeptView> all(List<Kept> some) {

@@ -6,7 +6,7 @@ import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 
-/** Where the pages about drafts and versions are. */
+/** URLs and page layouts of the draft and version pages. */
 final class PolicyAddress {
   private PolicyAddress() {}
 
@@ -18,12 +18,12 @@ final class PolicyAddress {
     return policy(caller) + "/draft";
   }
 
-  /** The drafts that were set aside. */
+  /** Returns the URL of the drafts that were set aside. */
   static String aside(Caller caller) {
     return draft(caller) + "/aside";
   }
 
-  /** The form of one part of the draft. */
+  /** Returns the URL of the form for one section of the draft. */
   static String part(Caller caller, String at, String rule) {
     return draft(caller) + "/part?at=" + Addresses.encoded(at) + "&rule=" + Addresses.encoded(rule);
   }
@@ -48,7 +48,7 @@ final class PolicyAddress {
     return versions(caller) + "/compare?from=" + from + "&to=" + Addresses.encoded(to);
   }
 
-  /** Where somebody is appointed. */
+  /** Returns the URL of the people page, where appointments are made. */
   static String people(Caller caller) {
     return Addresses.of("p", caller.who().partnership().value(), "people");
   }

@@ -32,7 +32,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** A version that waits for approval: what it changes, and the answer of a second person. */
+/** Shows what a version awaiting approval changes, and records a second person's response. */
 @Path("p/{partnership}/policy/proposals/{version: \\d{1,6}}")
 @Controller
 @RequestScoped

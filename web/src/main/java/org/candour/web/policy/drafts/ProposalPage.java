@@ -25,20 +25,20 @@ import org.candour.web.policy.Answered;
 import org.candour.web.policy.PolicyPage;
 
 /**
- * A version on its way to being approved.
+ * View model of a version sent for approval.
  *
- * @param text SHA-256 of what is shown, which is what is approved
- * @param answers whether whoever looks may approve it
- * @param returns whether they may return it
- * @param tries whether they may see what it would change for the running cases
- * @param nobody what to do where nobody is left who could approve it; empty where somebody is
- * @param people where somebody is appointed
- * @param warnings what the checker would have looked at; it stops nothing
- * @param kept what it has of the version that it was made from, where that was withdrawn
- * @param undoing scheduled versions that would undo what it changes
- * @param examples those that are not what they were
- * @param noted what stands out about whoever approved it, or is about to
- * @param became who answered, when and why; also of an earlier text of the same number
+ * @param text the SHA-256 of the text shown, which is what gets approved
+ * @param answers whether the user may approve it
+ * @param returns whether the user may return it
+ * @param tries whether the user may see its dry run against open cases
+ * @param nobody what to do if no eligible approver remains; otherwise empty
+ * @param people the URL for making appointments
+ * @param warnings the checker's non-blocking warnings
+ * @param kept the changes that it retains from its base version, if that was withdrawn
+ * @param undoing the scheduled versions that would revert its changes
+ * @param examples the examples that have changed
+ * @param noted anything noteworthy about its actual or prospective approver
+ * @param became who responded, when and why, including to earlier texts with the same number
  */
 public record ProposalPage(
     int version,
@@ -70,12 +70,12 @@ public record ProposalPage(
     ErrorSummary wrong) {
 
   /**
-   * What a version does to the policy.
+   * A version's effect on the policy.
    *
-   * @param changes what it says otherwise than the version that holds until its day
-   * @param examples what differs in the examples
-   * @param kept what it has of the version that it was made from, where that was withdrawn
-   * @param undoing scheduled versions that would undo what it changes
+   * @param changes its differences from the version in force until its start date
+   * @param examples the differences in the examples
+   * @param kept the changes that it retains from its base version, if that was withdrawn
+   * @param undoing the scheduled versions that would revert its changes
    */
   record Told(
       List<ChangedSentence> changes,

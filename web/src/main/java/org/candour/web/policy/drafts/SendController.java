@@ -39,14 +39,14 @@ import org.candour.web.shared.Done;
 import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 
-/** Sending the draft for approval: from which day it is to hold, and what has changed. */
+/** Sends the draft for approval, with its effective date and a summary of the changes. */
 @Path("p/{partnership}/policy/draft/proposal")
 @Controller
 @RequestScoped
 public class SendController {
   private static final int LONGEST_SUMMARY = 4000;
 
-  /** A year that is further away is a slip of the finger. */
+  /** A date more years ahead than this is treated as a typing error. */
   private static final int MOST_YEARS = 2;
 
   @Inject Casework casework;
@@ -89,7 +89,10 @@ public class SendController {
         (status, reasons) -> show(status, caller, draft, said, errors(reasons)));
   }
 
-  /** What is wrong in the text or its examples is mended on a page of its own, not here. */
+  /**
+   * Maps refusal reasons to errors. Problems in the text or its examples become one link to the
+   * checks page, where they are fixed.
+   */
   private static List<FieldError> errors(List<Reason> reasons) {
     List<FieldError> errors = new ArrayList<>();
     long written = reasons.stream().filter(SendController::isWritten).count();
@@ -143,7 +146,7 @@ public class SendController {
         .orElseThrow(NotFoundException::new);
   }
 
-  /** Whoever sends it is one of them. */
+  /** Returns the draft's authors, including the sender. */
   private static Set<PersonId> writers(Caller caller, DraftView draft) {
     return Stream.concat(
             draft.revisions().stream().map(RevisionRow::by), Stream.of(caller.who().person()))

@@ -19,16 +19,16 @@ import org.candour.web.form.Submitted;
 import org.candour.web.policy.SeenRevision;
 
 /**
- * The form by which a draft is sent for approval.
+ * View model of the form that sends a draft for approval.
  *
- * @param withdrawn the version that it was made from, if that was withdrawn and its changes are
- *     still in the draft; 0 for none
- * @param earliest the first day from which it can hold
- * @param approvers who is asked
- * @param nobody what to do where nobody is left who could approve it; empty where somebody is
- * @param people where somebody is appointed
- * @param unchanged whether it says what the version says that it changes
- * @param undoing scheduled versions that lack what the draft changes
+ * @param withdrawn its base version, if that was withdrawn and its changes are still in the draft;
+ *     otherwise 0
+ * @param earliest the earliest effective date
+ * @param approvers who will be asked to approve
+ * @param nobody what to do if no eligible approver remains; otherwise empty
+ * @param people the URL for making appointments
+ * @param unchanged whether it says the same as its base version
+ * @param undoing the scheduled versions that lack the draft's changes
  */
 public record SendPage(
     String action,
@@ -48,7 +48,7 @@ public record SendPage(
     List<UndoingView> undoing,
     List<ChangeView> changes,
     ErrorSummary wrong) {
-  /** Where the page leads to what is wrong in the draft. */
+  /** The id of the link to the draft's checks page. */
   static final String CHECKS = "checks";
 
   static SendPage of(

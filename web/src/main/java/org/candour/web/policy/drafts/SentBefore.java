@@ -11,11 +11,17 @@ import org.candour.casework.store.policy.RevisionRow.Kind;
 import org.candour.config.edit.Layout;
 import org.candour.web.form.Submitted;
 
-/** What was said when a draft was sent that has been returned since: nobody types it again. */
+/**
+ * Prefills the approval form of a returned draft with the date and summary that it was last sent
+ * with.
+ */
 final class SentBefore {
   private SentBefore() {}
 
-  /** Nothing once that day has come, or the draft was brought up to date: both begin anew. */
+  /**
+   * Returns the previous values, or none if their date has arrived or the draft has been updated
+   * since.
+   */
   static Submitted of(DraftView draft, LocalDate tomorrow) {
     MultivaluedMap<String, String> said = new MultivaluedHashMap<>();
     Optional.of(draft)
@@ -33,7 +39,10 @@ final class SentBefore {
     return new Submitted(said);
   }
 
-  /** Then its text has the day and the words of the version that it was brought up to date with. */
+  /**
+   * Whether the draft was updated after it was sent. Its date and summary are then those of the
+   * version that it was updated to.
+   */
   private static boolean isUpdatedSince(DraftView draft) {
     return draft.revisions().stream()
         .map(RevisionRow::kind)
@@ -43,7 +52,7 @@ final class SentBefore {
         .isPresent();
   }
 
-  /** None where somebody wrote it in another way: a draft may hold anything. */
+  /** Parses an ISO date, or returns empty, because a draft may contain anything. */
   private static Optional<LocalDate> day(String written) {
     try {
       return Optional.of(LocalDate.parse(written));

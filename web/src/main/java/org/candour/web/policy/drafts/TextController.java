@@ -40,12 +40,12 @@ import org.candour.web.shared.Pages;
 import org.candour.web.upload.ChosenFile;
 import org.candour.web.upload.TakesFile;
 
-/** The draft as text: the policy, one part of it, or the examples beside it. */
+/** Edits the draft as YAML text: the policy, one section of it, or its examples. */
 @Path("p/{partnership}/policy/draft/text")
 @Controller
 @RequestScoped
 public class TextController {
-  /** A form writes a text of a million letters in up to three signs each. */
+  /** The body size limit: URL encoding can triple a text of a million characters. */
   private static final int WHOLE = 3 * 1024 * 1024 + 64 * 1024;
 
   @Inject Casework casework;
@@ -74,7 +74,7 @@ public class TextController {
         List.of());
   }
 
-  /** The text comes in the field, or as a file however that was saved. */
+  /** Saves text from the form field, or from an uploaded file in any supported encoding. */
   @POST
   @TakesFile
   @AtMost(WHOLE)
@@ -107,7 +107,7 @@ public class TextController {
         casework.drafts().older(caller.who(), draft, made(said, file.text())));
   }
 
-  /** Saves it, unless an old text was pasted over the one that the form shows. */
+  /** Saves the text, unless an outdated text was pasted over the one that the form showed. */
   private Response write(Caller caller, DraftView draft, Submitted said, String written) {
     Function<PolicyText, Optional<PolicyText>> made = made(said, written);
     Optional<OlderText> old =
@@ -124,20 +124,23 @@ public class TextController {
     return new DraftText(said.text("what"), said.text("part"));
   }
 
-  /** A text with what was written in its place. */
+  /** Returns a function that puts the submitted text into a policy. */
   private static Function<PolicyText, Optional<PolicyText>> made(Submitted said, String written) {
     DraftText what = what(said);
     return one -> what.of(one).map(old -> what.with(DraftText.asWritten(written, old), one));
   }
 
-  /** The revision that the form shows. */
+  /** Returns the revision that the form showed. */
   private static int shown(DraftView draft, Submitted said) {
     return said.text("revision").isEmpty()
         ? draft.draft().revision()
         : SeenRevision.in(said.text("revision"), draft.draft());
   }
 
-  /** Nothing says from which revision it was made but the texts: what others did since stays. */
+  /**
+   * Handles a text whose base revision can only be inferred from its content, so that later edits
+   * by others are not silently lost.
+   */
   private Response older(
       Caller caller, DraftView draft, Submitted said, String written, OlderText old) {
     DraftText what = what(said);
@@ -168,7 +171,10 @@ public class TextController {
         page(draft, caller, what.whole(), newest, text, undone, List.of()).ofOldText());
   }
 
-  /** What others changed that a text does not have, as the draft says it and as the text does. */
+  /**
+   * Returns the changes by others that the submitted text lacks, with the wording of both the draft
+   * and the text.
+   */
   private List<ClashView> lacks(DraftView draft, Submitted said, String written, OlderText old) {
     return made(said, written).apply(draft.policy()).stream()
         .flatMap(alone -> casework.versions().between(alone, old.policy()).stream())
@@ -177,11 +183,11 @@ public class TextController {
   }
 
   /**
-   * What somebody wrote.
+   * A submitted edit.
    *
-   * @param seen the revision that it was made from
-   * @param text as they sent it
-   * @param mine the policy with it
+   * @param seen the revision that it was based on
+   * @param text the text as submitted
+   * @param mine the policy with the edit applied
    */
   private record Written(DraftRow draft, DraftText what, int seen, String text, PolicyText mine) {
     Command.ReviseDraft command() {
@@ -244,7 +250,7 @@ public class TextController {
                 reasons.stream().map(reason -> FieldError.of(reason, "text")).toList()));
   }
 
-  /** Only whoever may write sees it as text here; everybody else compares versions. */
+  /** Loads the draft for users who may edit it. Others get 404 and can only compare versions. */
   private DraftView open(Caller caller) {
     return Optional.of(caller)
         .filter(Caller::runs)

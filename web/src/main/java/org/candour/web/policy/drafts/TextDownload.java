@@ -18,7 +18,7 @@ import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
 import org.candour.web.shared.PageCallers;
 
-/** The draft as a file. No page, so no controller. */
+/** Downloads the draft as YAML. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/policy/draft/text/file")
 @RequestScoped
 public class TextDownload {

@@ -13,16 +13,16 @@ import org.candour.web.form.FieldError;
 import org.candour.web.shared.Link;
 
 /**
- * A draft as text.
+ * View model of the draft's text editor.
  *
- * @param what whether it is the policy or the examples
- * @param revision the one that the form is made from, with the mark of its draft
- * @param part the part that is shown alone, by its path; empty for the whole
- * @param parts what can be written alone
- * @param older whether this is what an old text comes to, which would undo what is told
- * @param lacks whether it lacks what others changed, which can be kept: how it was sent, by the
- *     field or as a file; empty where it does not
- * @param lines the same text line by line, which defects lead to
+ * @param what whether it shows the policy or the examples
+ * @param revision the token of the revision that the form is based on
+ * @param part the path of the section shown; empty for the whole document
+ * @param parts the separately editable sections
+ * @param older whether the text is outdated and would revert the listed changes
+ * @param lacks if the text lacks changes by others that can be kept, how it was sent (field or
+ *     file); otherwise empty
+ * @param lines the text split into lines, which validation errors link to
  */
 public record TextPage(
     String action,
@@ -40,13 +40,13 @@ public record TextPage(
     boolean older,
     String lacks,
     ErrorSummary wrong) {
-  /** By which a form says that whoever sends it has been told what their text undoes. */
+  /** The field that confirms that the user has seen what their text reverts. */
   static final String ASKED = "asked";
 
-  /** By which it says that what others changed is to be kept, and how the text was sent first. */
+  /** The field that asks to keep changes by others. Its value says how the text was first sent. */
   static final String KEEPS = "keeps";
 
-  /** Something wrong in a line. */
+  /** A validation error on a line. */
   public record WrongLine(int line, String says, String mend) {
     static WrongLine of(Defect defect) {
       return new WrongLine(defect.place().line(), defect.says(), defect.mend());
@@ -54,9 +54,9 @@ public record TextPage(
   }
 
   /**
-   * The page of a text.
+   * Builds the page.
    *
-   * @param policy the whole policy, of which the examples are
+   * @param policy the whole policy text, against which examples are validated
    */
   static TextPage of(
       Caller caller,
@@ -91,12 +91,12 @@ public record TextPage(
         ErrorSummary.of(wrong));
   }
 
-  /** The same of an old text, which is asked about before it is saved. */
+  /** Returns a copy that asks for confirmation before saving an outdated text. */
   TextPage ofOldText() {
     return asked(true, "");
   }
 
-  /** The same of a text that lacks what others changed: whoever sent it says whether that stays. */
+  /** Returns a copy that asks whether to keep the changes by others that the text lacks. */
   TextPage lacking(boolean file) {
     return asked(false, file ? FileText.FIELD : "field");
   }
@@ -107,7 +107,7 @@ public record TextPage(
         undoes, how, wrong);
   }
 
-  /** What is wrong with the policy, or with how its examples are written. */
+  /** Returns the validation errors in the policy, or in the definition of its examples. */
   static List<WrongLine> defects(
       Caller caller, boolean ofExamples, String policy, String examples) {
     FrameworkReader reader = new FrameworkReader();

@@ -4,7 +4,7 @@ import java.util.List;
 import org.candour.casework.policy.Undoing;
 import org.candour.time.Civil;
 
-/** A version that would undo, on its day, what another changes. */
+/** A scheduled version that would revert another version's changes when it takes effect. */
 public record UndoingView(int version, String from, List<ChangeView> changes) {
   static List<UndoingView> all(List<Undoing> some) {
     return some.stream()

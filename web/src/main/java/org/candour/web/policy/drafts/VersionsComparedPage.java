@@ -6,7 +6,7 @@ import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.rule.Sentence;
 import org.candour.web.shared.Link;
 
-/** What one text of the policy says otherwise than another. */
+/** View model of the differences between two policy texts. */
 public record VersionsComparedPage(
     String title,
     String from,

@@ -32,7 +32,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** The versions of a policy: each to be read, one ahead to be withdrawn. */
+/** Lists and shows the versions of a policy, and withdraws one that has not yet taken effect. */
 @Path("p/{partnership}/policy/versions")
 @Controller
 @RequestScoped
@@ -58,7 +58,7 @@ public class VersionsController {
             new ComparedTexts(casework, caller).choices()));
   }
 
-  /** Any version in sentences, also one that waits. */
+  /** Shows any version in plain language, including one awaiting approval. */
   @GET
   @Path("{version: \\d{1,6}}")
   @Paced(Pace.POLICY)

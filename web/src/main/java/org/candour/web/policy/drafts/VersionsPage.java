@@ -14,10 +14,10 @@ import org.candour.web.policy.Answered;
 import org.candour.web.shared.Link;
 
 /**
- * Every version of a policy, the newest first.
+ * View model of all versions of a policy, newest first.
  *
- * @param choices what can be compared
- * @param oldest what is compared with the newest, unless somebody chooses another
+ * @param choices the texts that can be compared
+ * @param oldest the default text to compare with the newest
  */
 public record VersionsPage(
     List<Row> rows,
@@ -29,12 +29,11 @@ public record VersionsPage(
   /**
    * One version.
    *
-   * @param by who wrote and who approved it, or where it came from
-   * @param proposal the page of its approval; empty where it has none
-   * @param withdrawal where it is withdrawn; empty where it cannot be
-   * @param tried whether it can be seen what it changes for running cases: not of what never held
-   *     or no longer does
-   * @param cases where running cases are moved to it; empty where they cannot be
+   * @param by its authors and approver, or its origin
+   * @param proposal the URL of its approval page; empty if it has none
+   * @param withdrawal the URL for withdrawing it; empty if it cannot be withdrawn
+   * @param tried whether a dry run is available, which is only for current and upcoming versions
+   * @param cases the URL for migrating open cases to it; empty if they cannot be migrated
    */
   public record Row(
       int version,
@@ -60,7 +59,7 @@ public record VersionsPage(
         caller.runs());
   }
 
-  /** Where there is one version alone, it is compared with what there is beside it. */
+  /** Returns the oldest version or, if there is only one, the next available choice. */
   private static String oldest(List<VersionView> all, List<Link> choices) {
     List<VersionView> texts = all.stream().filter(one -> one.policy().isPresent()).toList();
     return texts.size() > 1
@@ -68,7 +67,7 @@ public record VersionsPage(
         : choices.stream().skip(1).findFirst().map(Link::href).orElse("");
   }
 
-  /** Where versions are from that nobody sent for approval. */
+  /** Describes the origin of versions that were never sent for approval. */
   private static String came(Caller caller, List<TemplateView> templates) {
     return SandboxId.is(caller.who().partnership())
         ? "Copied from your policy for this sandbox"

@@ -11,9 +11,9 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 
 /**
- * The form by which a version is withdrawn before its day.
+ * View model of the form that withdraws a version before it takes effect.
  *
- * @param kept later versions that have its changes too
+ * @param kept the later versions that also have its changes
  */
 public record WithdrawalPage(
     int version,

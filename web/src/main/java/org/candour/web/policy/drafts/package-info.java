@@ -1,6 +1,4 @@
-/**
- * The draft of a policy as a whole, how it is sent and approved, and the versions that came of it.
- */
+/** Pages for a policy draft as a whole, its submission and approval, and the resulting versions. */
 @NullMarked
 package org.candour.web.policy.drafts;
 

@@ -11,12 +11,12 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Addresses;
 
 /**
- * What somebody asks to change, by the address or by the form that they sent.
+ * Identifies the policy section that the user wants to edit, from the URL or a submitted form.
  *
- * @param at the part of the document that the sentence is read from
- * @param rule the rule that the sentence rests on
+ * @param at the document path that the sentence is derived from
+ * @param rule the rule that the sentence is based on
  * @param adding whether something is to be added there
- * @param only whether the part itself is meant, and not which of several
+ * @param only whether the section itself is meant, and not a choice among several
  */
 record AskedPart(String at, String rule, boolean adding, boolean only) {
   private static final String ADD = "~add";
@@ -42,7 +42,7 @@ record AskedPart(String at, String rule, boolean adding, boolean only) {
     return Sheet.of(text, spot(text), adding);
   }
 
-  /** What a form carries on of it. */
+  /** Returns the request as hidden fields. */
   List<Submitted.Carried> carried() {
     return Stream.of(
             new Submitted.Carried("at", at),
@@ -54,12 +54,12 @@ record AskedPart(String at, String rule, boolean adding, boolean only) {
   }
 
   /**
-   * The address that its form is sent to. What is sent too late is kept with that address alone, so
-   * that it says which part is meant.
+   * Returns the form's action URL. A form submitted after the session expired is saved under that
+   * URL alone, so the URL must identify the section.
    */
   String form(OpenDraft draft, Manuscript text) {
     Spot its = spot(text);
-    // a limit within a step, and a key of a part, are found again by where their sentence stands
+    // A limit within a step, or a key of a section, is located by the path of its sentence.
     boolean whole =
         !adding
             && its.look() == Spot.Look.FORM
@@ -74,7 +74,7 @@ record AskedPart(String at, String rule, boolean adding, boolean only) {
         + (adding ? ADD : alone ? ONLY : "");
   }
 
-  /** What an address of a form means. */
+  /** Parses the last path segment of a form's action URL. */
   static AskedPart of(String spot) {
     boolean add = spot.endsWith(ADD);
     boolean one = spot.endsWith(ONLY);
@@ -83,14 +83,14 @@ record AskedPart(String at, String rule, boolean adding, boolean only) {
         at.equals("-") ? "" : at.replace('_', ' ').replaceAll("~(\\d+)", "[$1]"), "", add, one);
   }
 
-  /** Where a draft is begun for it. */
+  /** Returns the URL that starts a draft and then continues to this section. */
   String beginning(String home) {
     return at.isEmpty()
         ? home
         : home + "?at=" + Addresses.encoded(at) + "&rule=" + Addresses.encoded(rule);
   }
 
-  /** The address of the same. */
+  /** Returns the URL of this section's edit page. */
   String address(OpenDraft draft) {
     return draft.part(at, rule) + (adding ? "&add=yes" : "") + (only ? "&only=yes" : "");
   }

@@ -16,7 +16,7 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pages;
 
-/** The draft chapter by chapter, and what is looked for in all of them. */
+/** Shows the draft chapter by chapter, and searches all chapters. */
 @Path("p/{partnership}/policy/draft/chapters")
 @Controller
 @RequestScoped

@@ -14,9 +14,9 @@ import org.candour.web.policy.PolicyPage.RuleNote;
 import org.candour.web.shared.Link;
 
 /**
- * One chapter of the draft, each sentence with the way to change it.
+ * View model of one chapter of the draft, with an edit link for each sentence.
  *
- * @param wrong what is wrong in it and stands at no sentence
+ * @param wrong the validation errors that belong to no sentence
  */
 public record ChapterPage(
     String title, String chapters, List<SectionView> sections, List<String> wrong) {
@@ -26,11 +26,11 @@ public record ChapterPage(
   }
 
   /**
-   * One part of the chapter.
+   * One section of the chapter.
    *
-   * @param more where the whole part is changed; empty where it only gathers others
-   * @param removal where it is taken out; empty where it cannot be
-   * @param adds what can be added to it
+   * @param more the URL for editing the whole section; empty if it only groups others
+   * @param removal the URL for removing it; empty if it cannot be removed
+   * @param adds links to what can be added to it
    */
   public record SectionView(
       String id,
@@ -40,7 +40,7 @@ public record ChapterPage(
       String removal,
       List<Link> adds) {}
 
-  /** What is stated on one rule. */
+  /** The sentences based on one rule. */
   public record ClauseView(List<SentenceView> sentences, List<RuleNote> rules) {}
 
   static ChapterPage of(OpenDraft draft, Chapter chapter) {
@@ -55,7 +55,10 @@ public record ChapterPage(
     return new ChapterPage(chapter.title(), draft.chapters(), sections, left);
   }
 
-  /** Each defect stands once, at the first sentence that speaks of its part. */
+  /**
+   * Maps the sections, showing each validation error once, at the first sentence that covers its
+   * path.
+   */
   private record Writer(OpenDraft draft, List<Changed> changes, List<Defect> defects) {
     void sections(Chapter chapter, List<SectionView> into) {
       into.add(section(chapter));
@@ -93,7 +96,7 @@ public record ChapterPage(
     }
   }
 
-  /** Whether a text has all words that somebody looks for. */
+  /** Whether the text contains all the search words. */
   static boolean has(String text, String wanted) {
     String plain = text.toLowerCase(Locale.UK);
     return List.of(wanted.toLowerCase(Locale.UK).split("\\s+", -1)).stream()

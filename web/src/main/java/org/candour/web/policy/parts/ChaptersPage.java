@@ -8,10 +8,10 @@ import org.candour.config.plain.Clause;
 import org.candour.config.plain.Statement;
 
 /**
- * The chapters of the draft, and what was found in them.
+ * View model of the draft's chapters and any search results.
  *
- * @param wanted what somebody looks for; empty when they do not
- * @param unreadable whether the text can be mended as text only
+ * @param wanted the search text; empty if there is no search
+ * @param unreadable whether the draft cannot be parsed and can only be fixed as text
  */
 public record ChaptersPage(
     String action,
@@ -22,10 +22,10 @@ public record ChaptersPage(
     List<Found> found,
     String another,
     String names) {
-  /** A chapter with what is new or wrong in it. */
+  /** A chapter with its counts of changes and errors. */
   public record ChapterLine(String title, String href, String notes) {}
 
-  /** A sentence that was found. */
+  /** A matching sentence. */
   public record Found(String chapter, String says, String href) {}
 
   static ChaptersPage of(OpenDraft draft, String wanted) {

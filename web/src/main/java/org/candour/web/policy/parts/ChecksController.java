@@ -30,7 +30,7 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pages;
 
-/** What is wrong with the draft: defects, warnings and examples, each with what mends it. */
+/** Shows the draft's validation errors, warnings and failing examples, each with its fix. */
 @Path("p/{partnership}/policy/draft/checks")
 @Controller
 @RequestScoped
@@ -50,7 +50,7 @@ public class ChecksController {
     return show(200, door.open(partnership, security), List.of());
   }
 
-  /** One answer mends a whole group of examples. */
+  /** Applies one fix to a whole group of examples. */
   @POST
   @Paced(Pace.POLICY)
   public Response mend(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
@@ -80,7 +80,9 @@ public class ChecksController {
         (status, wrong) -> show(status, door.open(partnership, security), wrong));
   }
 
-  /** The examples with what is wrong in them; nothing while they are played, or cannot be. */
+  /**
+   * Returns the results of the examples, or empty while they are running or if they cannot be run.
+   */
   private Optional<ExampleGroup.Asked> asked(
       OpenDraft draft, PolicyText policy, Duration patience) {
     ReadDraft read = door.read(draft.caller(), policy.text());
@@ -95,7 +97,7 @@ public class ChecksController {
                             new ExampleGroup.Asked(draft, framework, policy.examples(), faults)));
   }
 
-  /** What refuses it whatever its text says. */
+  /** Returns what blocks the draft from being sent, apart from errors in its text. */
   private List<Link> stops(OpenDraft draft) {
     Who who = draft.caller().who();
     List<Link> stops = new ArrayList<>();

@@ -7,10 +7,11 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.shared.Link;
 
 /**
- * What keeps the draft from being sent, and what would mend it. It is the same that refuses it.
+ * View model of what blocks the draft from being sent, with the fixes. The same checks apply when
+ * it is sent.
  *
- * @param stops what is to be done to the draft as a whole, each with where
- * @param playing whether its examples are still being played
+ * @param stops the problems with the draft as a whole, each with a link
+ * @param playing whether its examples are still running
  */
 public record ChecksPage(
     String action,
@@ -23,7 +24,7 @@ public record ChecksPage(
     List<ExampleGroup> groups,
     ErrorSummary wrong) {
 
-  /** One thing that is wrong, with the way to where it is mended. */
+  /** One problem, with a link to where it can be fixed. */
   public record WrongView(String where, String says, String mend, String href) {}
 
   static ChecksPage of(

@@ -24,7 +24,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.Submitted;
 import org.candour.web.shared.Pages;
 
-/** A new type of review, made like another. */
+/** Adds a review type to the draft by copying an existing one. */
 @Path("p/{partnership}/policy/draft/another-review")
 @Controller
 @RequestScoped
@@ -40,9 +40,9 @@ public class CopyController {
   String partnership = "";
 
   /**
-   * The page.
+   * View model of the form.
    *
-   * @param seen the revision of the draft that it was made from
+   * @param seen the draft revision that it is based on
    */
   public record CopyPage(
       String action, String back, String seen, List<FieldView> fields, ErrorSummary wrong) {}

@@ -21,7 +21,7 @@ import org.candour.config.form.ReadDraft;
 import org.candour.time.Civil;
 import org.candour.web.shared.PageCallers;
 
-/** Opens the draft that is being written, for whoever runs the partnership. */
+/** Loads and parses the open draft for the business unit. */
 @ApplicationScoped
 public class DraftDoor {
   private static final int KEPT = 8;
@@ -42,7 +42,7 @@ public class DraftDoor {
   @Inject Casework casework;
   @Inject InstantSource clock;
 
-  /** The draft; where none is being written, its page says how to begin one. */
+  /** Loads the draft. If there is none, redirects to the page that starts one. */
   OpenDraft open(String partnership, SecurityContext security) {
     return open(
         partnership,
@@ -52,7 +52,10 @@ public class DraftDoor {
                 Response.Status.SEE_OTHER, URI.create(OpenDraft.home(caller))));
   }
 
-  /** The same for one part: begun from that page, the draft leads on to it. */
+  /**
+   * Loads the draft for editing one section. If there is none, redirects to a page that starts one
+   * and continues to that section.
+   */
   OpenDraft open(String partnership, SecurityContext security, AskedPart asking) {
     return open(
         partnership,
@@ -62,7 +65,10 @@ public class DraftDoor {
                 Response.Status.SEE_OTHER, URI.create(asking.beginning(OpenDraft.home(caller)))));
   }
 
-  /** The same for a form: whoever sent it gets back what they wrote where there is none. */
+  /**
+   * Loads the draft for a form submission. If there is none, responds with 404, and the user is
+   * shown their input.
+   */
   OpenDraft toWrite(String partnership, SecurityContext security) {
     return open(partnership, security, caller -> new NotFoundException());
   }
@@ -81,7 +87,8 @@ public class DraftDoor {
   }
 
   /**
-   * A text of this partnership as it reads today. The last few are kept: a page asks for several.
+   * Parses a policy text for this partnership as of today. Results are kept in a small LRU cache,
+   * because one page needs several.
    */
   ReadDraft read(Caller caller, String yaml) {
     Posted posted = Posted.to(caller.who().partnership(), Civil.dayOf(clock.instant()));

@@ -24,18 +24,21 @@ import org.candour.web.form.TermsFields;
 import org.candour.web.policy.SeenRevision;
 import org.candour.web.shared.Pages;
 
-/** Saves what a form changed in the text that it was made from, on the newest text. */
+/**
+ * Saves a form's edit by merging it from the revision that the form was based on into the newest
+ * text.
+ */
 @ApplicationScoped
 public class DraftSaver {
   @Inject Casework casework;
   @Inject DraftDoor door;
 
-  /** The revision that a form was made from. */
+  /** Returns the revision that a form was based on. */
   static int seen(OpenDraft draft, Submitted said) {
     return SeenRevision.in(said.text("revision"), draft.draft().draft());
   }
 
-  /** The draft as it was at a revision. */
+  /** Returns the draft's texts at a revision. */
   PolicyText policy(OpenDraft draft, int seen) {
     return casework
         .drafts()
@@ -47,7 +50,7 @@ public class DraftSaver {
     return Manuscript.of(policy(draft, seen).text()).orElseThrow(NotFoundException::new);
   }
 
-  /** Saves a new text of the policy; its examples stay. */
+  /** Saves a new policy text, leaving the examples unchanged. */
   Response save(
       OpenDraft draft,
       Submitted said,
@@ -63,10 +66,10 @@ public class DraftSaver {
   }
 
   /**
-   * Saves both.
+   * Saves the policy and its examples.
    *
-   * @param done the address to go on to, by the new revision
-   * @param again the form once more, with what stands against it
+   * @param done returns the redirect URL for the new revision
+   * @param again shows the form again with the given status and errors
    */
   Response save(
       OpenDraft draft,
@@ -97,8 +100,8 @@ public class DraftSaver {
   }
 
   /**
-   * What somebody is told when the same part was changed while they had it open: by whom, and what
-   * it says now.
+   * Describes each merge conflict: who changed the section while the form was open, and what it
+   * says now.
    */
   private List<FieldError> errors(OpenDraft draft, DraftView now, int seen) {
     String newest = text(draft, now.draft().revision()).yaml();
@@ -127,7 +130,7 @@ public class DraftSaver {
         : String.join(" ", sentences).replaceFirst("\\.$", "");
   }
 
-  /** Who changed a part last since a revision. */
+  /** Returns the name of the user who last changed a section after the given revision. */
   private String who(OpenDraft draft, DraftView now, int seen, String path) {
     for (int number = now.draft().revision(); number > seen; number--) {
       int at = number;

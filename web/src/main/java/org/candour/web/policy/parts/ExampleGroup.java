@@ -20,21 +20,21 @@ import org.candour.framework.Framework;
 import org.candour.rule.Rule;
 
 /**
- * Examples of a draft that keep it from being sent for one reason, with every answer that mends all
- * of them at once.
+ * A group of a draft's examples that block sending for the same reason, with the fixes that apply
+ * to all of them.
  *
- * @param id by which they are mended as a group
- * @param title how many there are, and why
- * @param says the rule that changed their outcome; empty where none did
- * @param rule where that rule is changed again; empty where it is not
- * @param examples some of them
- * @param more how many are not listed
- * @param comes whether whoever is missing may be added to their meetings
- * @param wanted what becomes of them when what comes out now is written into them; empty where it
- *     cannot be
- * @param instead what can take the place of what is gone
- * @param without whether they stand without the rules that are gone
- * @param out how many are taken out by one answer
+ * @param id identifies the group when applying a fix
+ * @param title how many there are, and why they fail
+ * @param says the rule that changed their outcome; empty if none did
+ * @param rule the URL for editing that rule; empty if unavailable
+ * @param examples a sample of them
+ * @param more the number not listed
+ * @param comes whether missing attendees can be added to their meetings
+ * @param wanted the effect of accepting the current outcomes as expected; empty if that is not
+ *     possible
+ * @param instead the possible replacements for a removed definition
+ * @param without whether they remain valid without the removed rules
+ * @param out the number of examples that the removal fix deletes
  */
 public record ExampleGroup(
     String id,
@@ -50,25 +50,25 @@ public record ExampleGroup(
     int out) {
   private static final int SHOWN = 5;
 
-  /** What is asked of a draft, to group its examples. */
+  /** A draft with the results of its examples, from which the groups are derived. */
   record Asked(OpenDraft draft, Framework framework, String yaml, ExampleFaults faults) {
     private Manuscript text() {
       return draft.read().text().orElseThrow();
     }
 
-    /** Those that speak of what is gone. */
+    /** Returns the examples that refer to removed definitions. */
     List<LostExamples> lost() {
       return LostExamples.groups(faults.defects(), yaml, draft.base().text(), text());
     }
 
-    /** The others, by the rule that changed their outcome. */
+    /** Returns the other failing examples, grouped by the rule that changed their outcome. */
     List<Failing> failing() {
       Set<String> lost =
           lost().stream().flatMap(one -> one.examples().stream()).collect(Collectors.toSet());
       List<Result> others =
           faults.failing().stream()
               .filter(one -> lost.stream().noneMatch(at -> isIn(one.place().path(), at)))
-              // what begins where such a one ends is mended with it
+              // An example that continues from such an example is fixed along with it.
               .filter(one -> lost.stream().noneMatch(at -> isIn(one.barred().orElse(""), at)))
               .toList();
       return Failing.groups(others, changed());
@@ -86,7 +86,10 @@ public record ExampleGroup(
           .toList();
     }
 
-    /** The examples once a group of them is mended; the same text where that does not mend them. */
+    /**
+     * Returns the examples text with a fix applied to one group, or unchanged if the fix does not
+     * apply.
+     */
     String mended(String group, String how, String other) {
       Optional<Failing> failing =
           failing().stream().filter(one -> id(one).equals(group)).findFirst();
@@ -213,7 +216,10 @@ public record ExampleGroup(
         .map(its -> "This rule is no longer in your policy: “" + its.says() + "”");
   }
 
-  /** What it does to the examples, by one whose title becomes another. */
+  /**
+   * Describes the effect of accepting the current outcomes, quoting an example whose title would
+   * change.
+   */
   private static String wanted(Failing group) {
     List<Result> some = group.wantable();
     return some.isEmpty()

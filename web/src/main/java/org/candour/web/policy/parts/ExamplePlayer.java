@@ -16,14 +16,14 @@ import org.candour.config.mending.ExampleFaults;
 import org.candour.framework.Framework;
 
 /**
- * Plays the examples of drafts behind the pages, one draft after another. Hundreds of them take
- * seconds, so that a page does not wait for all. What came of a text is kept for a while.
+ * Runs the examples of drafts on one background thread. Hundreds of examples take seconds, so pages
+ * wait only briefly. Recent results are cached by text.
  */
 @ApplicationScoped
 public class ExamplePlayer {
   private static final int KEPT = 16;
 
-  /** How long a page waits for them, and an answer that needs them. */
+  /** How long a page waits for the results. A fix, which needs them, waits longer. */
   static final Duration PAGE = Duration.ofMillis(1500);
 
   static final Duration ANSWER = Duration.ofSeconds(45);
@@ -48,9 +48,10 @@ public class ExamplePlayer {
       };
 
   /**
-   * What is wrong with the examples of a policy; nothing yet while they are still being played.
+   * Returns the problems with a policy's examples, or empty if they are still running after the
+   * timeout.
    *
-   * @param own those that stand in its text
+   * @param own the examples embedded in the policy text
    */
   Optional<ExampleFaults> faults(
       Framework framework, Examples own, PolicyText policy, Duration patience) {

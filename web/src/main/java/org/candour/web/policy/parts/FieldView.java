@@ -15,14 +15,14 @@ import org.candour.web.form.Question;
 import org.candour.web.form.Submitted;
 
 /**
- * A field of the form for a part, as a page shows it.
+ * View model of one field in a policy section's form.
  *
- * @param id of its first control
- * @param look how it is shown: text, lines, radios, boxes, select, day, amount or which
- * @param value what is in it; a date has its own in parts
- * @param groups what there is to choose from; what is chosen stands in the first
- * @param others choices that wait in a fold
- * @param branches the kinds there are, each with its own fields
+ * @param id the HTML id of its first control
+ * @param look the widget: text, lines, radios, boxes, select, day, amount or which
+ * @param value its value; a date uses {@code day} instead
+ * @param groups the visible options, which include the selected ones
+ * @param others the collapsed options
+ * @param branches the variants, each with its own fields
  */
 public record FieldView(
     String name,
@@ -41,22 +41,22 @@ public record FieldView(
   private static final int MANY = 8;
   private static final int FEW = 3;
 
-  /** Choices of one kind; the name is empty where there is only one. */
+  /** A group of options. The name is empty if it is the only group. */
   public record GroupView(String name, List<PickView> picks) {}
 
-  /** One choice. */
+  /** One option. */
   public record PickView(String id, String value, String label, boolean picked) {}
 
-  /** One of several kinds. */
+  /** One variant, with its fields. */
   public record BranchView(PickView pick, List<FieldView> fields) {}
 
-  /** Makes the fields of one form. */
+  /** Builds the field views of one form. */
   record Maker(OpenDraft draft, String at, Map<?, ?> part, Submitted said, List<Wrong> wrong) {
     List<FieldView> all(List<Blank> blanks) {
       return blanks.stream().filter(one -> !one.kind().apart()).map(this::field).toList();
     }
 
-    /** A field that the schema knows nothing of. */
+    /** Builds a field that is not defined in the schema. */
     FieldView given(String name, String look, String label, List<Pick> picks) {
       Blank blank =
           new Blank(name, name, Kind.TEXT, label, "", true, true, List.of(), List.of(), List.of());
@@ -108,7 +108,7 @@ public record FieldView(
       return all;
     }
 
-    /** What there is to choose from, and what stands there though nothing offers it. */
+    /** Returns the options, plus any current value that is not among them. */
     private List<Pick> picks(Blank blank) {
       List<Pick> picks = new ArrayList<>(offered(blank));
       for (String chosen : said.all(blank.name())) {
@@ -143,7 +143,7 @@ public record FieldView(
       return blank.words().stream().map(word -> new Pick(word, start(word), "")).toList();
     }
 
-    /** What was chosen once can be left out again, where it need not be said. */
+    /** Adds a "not stated" option to an optional field, so that a choice can be cleared. */
     private static List<Pick> orNot(Blank blank, List<Pick> picks) {
       return blank.needed()
           ? picks
@@ -184,26 +184,26 @@ public record FieldView(
     }
   }
 
-  /** The kind that was chosen, or all while there are few or none was. */
+  /** Returns the selected variant, or all of them if there are few or none is selected. */
   public List<BranchView> shownBranches() {
     List<BranchView> chosen = branches.stream().filter(one -> one.pick().picked()).toList();
     return chosen.isEmpty() || branches.size() <= FEW ? branches : chosen;
   }
 
-  /** The other kinds, which wait in a fold. */
+  /** Returns the other variants, which are collapsed. */
   public List<BranchView> otherBranches() {
     List<BranchView> shown = shownBranches();
     return branches.stream().filter(one -> !shown.contains(one)).toList();
   }
 
-  /** Whether nothing is one of the choices. */
+  /** Whether one of the options is the empty value. */
   public boolean hasEmpty() {
     return groups.stream()
         .flatMap(group -> group.picks().stream())
         .anyMatch(pick -> pick.value().isEmpty());
   }
 
-  /** A name as an id that an address can lead to. */
+  /** Converts a field name to an HTML id that can be used as a URL fragment. */
   static String id(String name) {
     return "f-" + name.replace('.', '-');
   }

@@ -7,10 +7,10 @@ import org.candour.config.form.Spot;
 import org.candour.web.shared.Link;
 
 /**
- * Several parts, each with its own page, and the way to one more.
+ * View model of a list of policy sections, each with its own page.
  *
  * @param about what they belong to
- * @param add where one more is added; empty where the form for it asks nothing
+ * @param add the URL for adding one; empty if there is no form for that
  */
 public record ListPage(
     String title, String about, String back, List<LineView> lines, String add, String what) {
@@ -18,7 +18,7 @@ public record ListPage(
     lines = List.copyOf(lines);
   }
 
-  /** One of them. */
+  /** One section. */
   public record LineView(String name, String sub, String change, String removal) {}
 
   static ListPage of(OpenDraft draft, Spot spot) {
@@ -41,7 +41,7 @@ public record ListPage(
         parts.what());
   }
 
-  /** The link to one more, for the foot of the list. */
+  /** Returns the link for adding a section, shown below the list. */
   public Link adding() {
     return Link.to("Add " + what, add);
   }

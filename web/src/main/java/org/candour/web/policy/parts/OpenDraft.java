@@ -16,13 +16,13 @@ import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 
 /**
- * The draft that is being written, as the person who writes in it finds it.
+ * The open draft as loaded for the user who edits it, with the URLs of its pages.
  *
- * @param read its newest text
- * @param base the version that its changes are told against
+ * @param read its newest text, parsed
+ * @param base the version against which its changes are shown
  */
 record OpenDraft(Caller caller, DraftView draft, ReadDraft read, ReadDraft base) {
-  /** What has changed since the version it is based on. */
+  /** Returns the changes since the base version. */
   List<Changed> changes() {
     return read.policy().isPresent() && base.policy().isPresent()
         ? PolicyChanges.between(base.policy().get(), read.policy().get()).all()
@@ -37,17 +37,17 @@ record OpenDraft(Caller caller, DraftView draft, ReadDraft read, ReadDraft base)
     return read.defects();
   }
 
-  /** What the checks say, without an id. */
+  /** Returns the formatter that words validation messages without ids. */
   PlainChecks plain() {
     return PlainChecks.of(read, base);
   }
 
-  /** The revision that a form is made from, as it carries it. */
+  /** Returns the revision token for a form. */
   String seen(int revision) {
     return SeenRevision.of(draft.draft(), revision);
   }
 
-  /** The draft's own page. */
+  /** Returns the URL of the draft's overview. */
   String home() {
     return home(caller);
   }
@@ -56,7 +56,7 @@ record OpenDraft(Caller caller, DraftView draft, ReadDraft read, ReadDraft base)
     return Addresses.of("p", caller.who().partnership().value(), "policy", "draft");
   }
 
-  /** Where a version waits for approval. */
+  /** Returns the URL of a version awaiting approval. */
   String proposal(int version) {
     return Addresses.of(
         "p", caller.who().partnership().value(), "policy", "proposals", Integer.toString(version));
@@ -66,7 +66,7 @@ record OpenDraft(Caller caller, DraftView draft, ReadDraft read, ReadDraft base)
     return home() + "/chapters";
   }
 
-  /** Where a part is changed. */
+  /** Returns the URL for editing a section. */
   String part(String at, String rule) {
     return home()
         + "/part?at="
@@ -74,7 +74,7 @@ record OpenDraft(Caller caller, DraftView draft, ReadDraft read, ReadDraft base)
         + (rule.isEmpty() ? "" : "&rule=" + Addresses.encoded(rule));
   }
 
-  /** Where one more is added to what a path lists. */
+  /** Returns the URL for adding an item to the list at a path. */
   String adding(String at) {
     return part(at, "") + "&add=yes";
   }
@@ -83,7 +83,7 @@ record OpenDraft(Caller caller, DraftView draft, ReadDraft read, ReadDraft base)
     return home() + "/removal?at=" + Addresses.encoded(at);
   }
 
-  /** A page below the draft. */
+  /** Returns the layout of a page below the draft. */
   Page page(String title, Link... above) {
     Link[] all = new Link[above.length + 1];
     all[0] = Link.to("Draft", home());

@@ -31,7 +31,10 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Pages;
 import org.candour.web.shared.SentForm;
 
-/** One part of the policy: its form, or which of several is meant, and what came of a change. */
+/**
+ * Edits one section of the policy. Shows its form or a choice among several sections, and the
+ * result of a change.
+ */
 @Path("p/{partnership}/policy/draft/part")
 @Controller
 @RequestScoped
@@ -60,7 +63,7 @@ public class PartController {
     return form(draft, asking);
   }
 
-  /** The same by the address that its form is sent to. */
+  /** Shows the form when its action URL is requested. */
   @GET
   @Path("{spot}")
   public Response form(@PathParam("spot") String spot, @Context SecurityContext security) {
@@ -126,7 +129,7 @@ public class PartController {
             (status, against) -> again(status, security, asking, said, against));
   }
 
-  /** The same form on the newest text, so that what is sent again counts. */
+  /** Shows the form again against the newest revision, so that resubmitting succeeds. */
   private Response again(
       int status,
       SecurityContext security,

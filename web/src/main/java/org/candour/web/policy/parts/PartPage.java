@@ -10,19 +10,20 @@ import org.candour.web.form.Submitted;
 import org.candour.web.shared.Link;
 
 /**
- * The form for one part of the policy.
+ * View model of the form for one policy section.
  *
- * @param about what it is: "Quorum of the panel"
- * @param asked what the form carries on: which part it is for
- * @param seen the revision of the draft that it was made from
- * @param rule what the document says
- * @param ruled whether a rule is asked for
- * @param shown the fields that matter first
- * @param more those behind "More"
- * @param open whether "More" stands open, since something in it is wrong
- * @param within the parts that have a page of their own
- * @param silence what may be said instead of all this, such as "not set"; empty where nothing may
- * @param counted what a time limit comes to, as an example; empty for all else
+ * @param about what it is, such as "Quorum of the panel"
+ * @param asked the hidden fields that identify the section
+ * @param seen the draft revision that it is based on
+ * @param rule the fields for the rule in the source document
+ * @param ruled whether the form asks for a rule
+ * @param shown the primary fields
+ * @param more the fields under "More"
+ * @param open whether "More" is expanded because it contains an error
+ * @param within links to the subsections that have their own page
+ * @param silence a value that can replace the whole section, such as "not set"; empty if there is
+ *     none
+ * @param counted a worked example for a time limit; otherwise empty
  */
 public record PartPage(
     String action,
@@ -43,13 +44,13 @@ public record PartPage(
     String counted) {
 
   /**
-   * What the partnership's document says.
+   * The fields for a rule from the partnership's source document.
    *
-   * @param means what comes of entering it or not; empty where nothing does
-   * @param others how many other parts the rule stands behind
-   * @param twin what another rule says that has the same number by mistake; empty for none
-   * @param own the choice of a document that the policy does not name yet, and what is said of it
-   * @param same rules that are stated already, to choose one of them
+   * @param means the effect of entering or omitting it; empty if there is none
+   * @param others the number of other sections that use the rule
+   * @param twin the text of another rule that has the same id by mistake; empty if there is none
+   * @param own the option for a document that the policy does not name yet
+   * @param same the existing rules that can be reused
    */
   public record RuleFields(
       String id,
@@ -73,7 +74,10 @@ public record PartPage(
       String ownLink,
       String ownLinkError) {}
 
-  /** What stands on the page at once: what the sentence speaks of, or else what matters first. */
+  /**
+   * Whether a field is visible at once: the one that the sentence concerns, or else the primary
+   * ones.
+   */
   static boolean first(Blank blank, String focus) {
     return focus.isEmpty() ? blank.first() : asks(blank, focus);
   }
@@ -98,7 +102,7 @@ public record PartPage(
     return picks;
   }
 
-  /** What happens when a rule is not kept, as people say it. */
+  /** The enforcement levels, with plain-language labels. */
   static final List<Pick> LEVELS =
       List.of(
           new Pick("refuse", "It is refused", ""),
@@ -108,7 +112,7 @@ public record PartPage(
           new Pick("remind", "People are reminded", ""),
           new Pick("inform", "Nothing: it is for information", ""));
 
-  /** A rule that is not there yet. */
+  /** Whether the rule does not exist yet. */
   static boolean isNew(RuleForm rule) {
     return rule.id().isEmpty();
   }

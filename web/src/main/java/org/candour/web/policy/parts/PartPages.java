@@ -26,7 +26,7 @@ import org.candour.web.form.Submitted;
 import org.candour.web.policy.parts.PartPage.RuleFields;
 import org.candour.web.shared.Link;
 
-/** Makes the page of one form, with what was typed so far. */
+/** Builds the view model of a section's form, with the input so far. */
 record PartPages(OpenDraft draft, AskedPart asking, Submitted said, List<FieldError> wrong) {
   private static final List<Pick> WAYS =
       List.of(
@@ -75,7 +75,7 @@ record PartPages(OpenDraft draft, AskedPart asking, Submitted said, List<FieldEr
         counted(form));
   }
 
-  /** An example of the day that a time limit comes to, as it stands now. */
+  /** Returns a worked example of the date that the current time limit produces. */
   private String counted(PartForm form) {
     return draft
         .read()
@@ -91,7 +91,9 @@ record PartPages(OpenDraft draft, AskedPart asking, Submitted said, List<FieldEr
         .orElse("");
   }
 
-  /** What can be said instead of it; empty where that is said already. */
+  /**
+   * Returns the "not set" value that can replace the section; empty if it already has that value.
+   */
   private static String silence(Manuscript text, String at) {
     return PartForm.silence(at)
         .filter(nothing -> !text.layout().value(at).equals(Optional.of(nothing)))
@@ -133,7 +135,7 @@ record PartPages(OpenDraft draft, AskedPart asking, Submitted said, List<FieldEr
         wrong.stream().map(one -> new Wrong(one.control(), one.reason().says())).toList());
   }
 
-  /** The parts that have a page of their own, with what stands there now. */
+  /** Returns links to the subsections that have their own page. */
   private List<Link> within(PartForm form) {
     List<Link> links = new ArrayList<>();
     apart(form.blanks(), form, links);
@@ -242,7 +244,7 @@ record PartPages(OpenDraft draft, AskedPart asking, Submitted said, List<FieldEr
         "");
   }
 
-  /** Where the draft speaks of a part: its chapter, at the section that is about it. */
+  /** Returns the URL of the chapter and heading that cover a path. */
   static String back(OpenDraft draft, String at) {
     return draft.chapters()
         + draft.read().policy().stream()

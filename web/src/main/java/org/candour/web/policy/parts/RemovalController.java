@@ -28,12 +28,12 @@ import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pages;
 
-/** Taking a part of the policy out, once it is clear who else speaks of it. */
+/** Removes a section from the policy, after showing what refers to it. */
 @Path("p/{partnership}/policy/draft/removal")
 @Controller
 @RequestScoped
 public class RemovalController {
-  /** How the lists of work call those who can owe something. */
+  /** The owner code prefixes that work lists use for each kind of responsible party. */
   private static final Map<String, List<String>> OWNERS =
       Map.of(
           "bodies", List.of("body:", "chair:"),
@@ -132,7 +132,7 @@ public class RemovalController {
                 Link.to(
                     "Case " + row.reference() + ": " + row.stepName(),
                     cases + Addresses.encoded(row.reference())))
-        .distinct() // a step may have several days
+        .distinct() // A step may have several deadlines.
         .toList();
   }
 }

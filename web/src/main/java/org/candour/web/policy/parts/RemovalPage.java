@@ -5,13 +5,13 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.shared.Link;
 
 /**
- * What comes of taking a part out, before it is done.
+ * View model of the consequences of removing a section.
  *
- * @param named where it is still named
- * @param waiting what live cases wait for from it
- * @param meetings that it is called to
- * @param kept rules that stay, since other parts carry them
- * @param notes notes in the text that go with it
+ * @param named the places that still refer to it
+ * @param waiting the tasks in open cases that it is responsible for
+ * @param meetings its scheduled meetings
+ * @param kept the rules that remain because other sections use them
+ * @param notes the comments in the text that are removed with it
  */
 public record RemovalPage(
     String action,

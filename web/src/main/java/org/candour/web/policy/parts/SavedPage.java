@@ -4,11 +4,11 @@ import java.util.List;
 import org.candour.config.plain.PolicyChanges.Changed;
 
 /**
- * What a change came to.
+ * View model of the result of a change to the draft.
  *
- * @param undo where the change is taken back
- * @param again the form that it was made in
- * @param failing the examples of the changed rules that come out otherwise now
+ * @param undo the URL for undoing it
+ * @param again the URL of the form in which it was made
+ * @param failing the examples of the changed rules that now fail
  */
 public record SavedPage(
     String undo,

@@ -15,7 +15,9 @@ import org.candour.config.plain.PolicyChanges;
 import org.candour.config.plain.PolicyChanges.Changed;
 import org.candour.config.published.DraftPolicies;
 
-/** What came of a change: old and new sentences, and what is wrong since. */
+/**
+ * Builds the page shown after a change to the draft: the old and new sentences, and any problems.
+ */
 @ApplicationScoped
 public class SavedPages {
   @Inject Casework casework;
@@ -51,7 +53,7 @@ public class SavedPages {
             .toList());
   }
 
-  /** The form that it was made in; of what was added, its own. */
+  /** Returns the URL of the form that was used or, after an addition, of the new section's form. */
   private static String again(OpenDraft draft, AskedPart asking, ReadDraft was, ReadDraft is) {
     return asking.adding()
         ? is.text()

@@ -14,7 +14,10 @@ import org.candour.time.When;
 import org.candour.web.form.Dated;
 import org.candour.web.form.Submitted;
 
-/** A form about the policy as it was sent. A date has three fields there and one in the policy. */
+/**
+ * Adapts a submitted form for the policy editor. A date has three fields in the form and one value
+ * in the policy.
+ */
 record SentFields(Submitted said) implements Sent {
   private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
   private static final String FIRST = "-day";
@@ -30,7 +33,7 @@ record SentFields(Submitted said) implements Sent {
     return when instanceof On on ? on.day().toString() : "";
   }
 
-  /** Dates that are none. */
+  /** Returns an error for each invalid date. */
   List<Wrong> wrong() {
     List<Wrong> wrong = new ArrayList<>();
     for (String field : said.fields().keySet()) {
@@ -44,7 +47,7 @@ record SentFields(Submitted said) implements Sent {
     return wrong;
   }
 
-  /** What a form shows before anybody changes it. */
+  /** Converts a section's current values to initial form data. */
   static Submitted shown(Map<String, List<String>> shown) {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
     shown.forEach(

@@ -12,13 +12,13 @@ import org.candour.config.plain.Statement;
 import org.candour.rule.Saying;
 
 /**
- * A sentence of the draft with what can be done to it.
+ * A sentence of the draft, with its edit actions.
  *
- * @param topic empty where it goes on with the one before
- * @param change where it is changed; empty where that needs the text
- * @param removal where what it says is taken out; empty where it says less than a whole part
- * @param was what it said before; empty where it has not changed
- * @param wrong what is wrong with what it speaks of
+ * @param topic empty if it continues the previous sentence
+ * @param change the URL for editing it; empty if it can be edited only as text
+ * @param removal the URL for removing it; empty if it is less than a whole section
+ * @param was its previous wording; empty if unchanged
+ * @param wrong the validation errors in what it describes
  */
 public record SentenceView(
     String topic,

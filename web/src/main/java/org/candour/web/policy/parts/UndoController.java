@@ -15,7 +15,7 @@ import org.candour.web.form.Submitted;
 import org.candour.web.policy.UndoPages;
 import org.candour.web.shared.Pages;
 
-/** Takes back one change of the draft. What others changed since stays. */
+/** Undoes one change to the draft, keeping later changes by others. */
 @Path("p/{partnership}/policy/draft/undo")
 @Controller
 @RequestScoped
@@ -26,7 +26,7 @@ public class UndoController {
   @PathParam("partnership")
   String partnership = "";
 
-  /** Whoever comes here by the address finds the changes that can be taken back. */
+  /** Redirects a GET to the draft, which lists the changes that can be undone. */
   @GET
   public Response changes(@Context SecurityContext security) {
     return Pages.goTo(door.open(partnership, security).home());

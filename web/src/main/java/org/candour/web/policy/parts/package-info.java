@@ -1,4 +1,4 @@
-/** Changing the policy sentence by sentence: its chapters, and a form for each part. */
+/** Pages for editing the policy sentence by sentence: its chapters, and a form for each section. */
 @NullMarked
 package org.candour.web.policy.parts;
 

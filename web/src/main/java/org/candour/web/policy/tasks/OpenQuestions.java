@@ -13,19 +13,19 @@ import org.candour.rule.Rule;
 import org.candour.web.shared.RuleLink;
 
 /**
- * What a policy leaves open: the choices that it does not make, and the readings taken where its
- * sources are unclear. Each is known by the hash of its sentence, so that another sentence is asked
- * about anew.
+ * What a policy leaves open: the choices that it does not make, and the interpretations taken where
+ * its sources are unclear. Each is identified by the hash of its sentence, so a reworded one is
+ * raised again.
  */
 public record OpenQuestions(List<Question> notSet, List<Question> readings) {
   /**
-   * One of them.
+   * One open question.
    *
-   * @param about which part of the policy it belongs to
-   * @param place on the page of the policy
-   * @param at the part of the policy where it is changed
-   * @param by the rule that its sentence rests on there
-   * @param rule the rule whose reading it is; empty for a choice that was not made
+   * @param about the policy section that it belongs to
+   * @param place its URL fragment on the policy page
+   * @param at the path at which it is edited
+   * @param by the rule that its sentence is based on
+   * @param rule the rule being interpreted; empty for a choice that was not made
    */
   public record Question(
       String about, String says, String place, String at, String by, String rule, Octets sentence) {
@@ -33,25 +33,23 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
       return new Question(about, says, place, at, by, rule, LeftToThem.sentence(about, says));
     }
 
-    /** The hash in letters, for a form. */
+    /** Returns the hash in hexadecimal, for use in a form. */
     public String id() {
       return sentence.hex();
     }
   }
 
-  /** Those of a policy but for what was looked at and left as it is. */
+  /** Returns a policy's open questions, except those already reviewed and left as they are. */
   public static OpenQuestions of(PlainPolicy policy, Set<Octets> asItIs) {
     return new OpenQuestions(
         without(policy.chapters().stream().flatMap(OpenQuestions::silent), asItIs),
         without(policy.readings().stream().map(rule -> reading(policy, rule)), asItIs));
   }
 
-  /** Each of them. */
   Stream<Question> all() {
     return Stream.concat(notSet.stream(), readings.stream());
   }
 
-  /** How many there are. */
   public int count() {
     return notSet.size() + readings.size();
   }

@@ -35,7 +35,7 @@ import org.candour.web.shared.PageCallers;
 import org.candour.web.shared.Pages;
 import org.jspecify.annotations.Nullable;
 
-/** What the policy leaves to the partnership, for those who run it. */
+/** Shows the business unit the decisions that the policy leaves to the partnership. */
 @Path("p/{partnership}/policy/tasks")
 @Controller
 @RequestScoped
@@ -72,7 +72,7 @@ public class TasksController {
             ErrorSummary.of(wrong)));
   }
 
-  /** A choice stays as it is, or a reading is confirmed, which the record keeps. */
+  /** Leaves a choice as it is, or confirms an interpretation, which is recorded in the journal. */
   @POST
   public Response leave(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     Caller caller = callers.enter(partnership, security);

@@ -5,11 +5,11 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.shared.Link;
 
 /**
- * What whoever runs a partnership goes through.
+ * View model of the business unit's setup checklist.
  *
- * @param here where the page is
- * @param policy the page of the policy
- * @param first what to do before anything else
+ * @param here the URL of this page
+ * @param policy the URL of the policy page
+ * @param first the first things to do
  */
 public record TasksPage(
     String here, String policy, List<Link> first, OpenQuestions open, ErrorSummary wrong) {

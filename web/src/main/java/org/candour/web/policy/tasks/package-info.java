@@ -1,5 +1,6 @@
 /**
- * What a policy leaves to its partnership, as a list to go through. Imports shared and casework.
+ * The checklist of decisions that a policy leaves to its partnership. Depends on the shared web
+ * helpers and the application layer.
  */
 @NullMarked
 package org.candour.web.policy.tasks;

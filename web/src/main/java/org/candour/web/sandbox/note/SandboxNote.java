@@ -9,27 +9,27 @@ import org.candour.operating.sandbox.SandboxState;
 import org.candour.time.Civil;
 
 /**
- * What every page of a sandbox says of it.
+ * The banner shown on every page of a sandbox.
  *
- * @param on whether the page is one of a sandbox
- * @param now the moment by its clock, in words
- * @param goesBy the text of the policy that it goes by, in words
- * @param plays whom somebody plays there
- * @param href where both can be changed
+ * @param on whether the page belongs to a sandbox
+ * @param now the sandbox's current time, formatted
+ * @param goesBy the policy text that it uses, described
+ * @param plays the name of the user's persona
+ * @param href the URL for changing the time and the persona
  */
 public record SandboxNote(boolean on, String now, String goesBy, String plays, String href) {
-  /** The name under which a request knows the sandbox that it is in. */
+  /** The request attribute that holds the sandbox state. */
   public static final String OF_REQUEST = "org.candour.sandbox";
 
-  /** The page is one of a real partnership, or of none. */
+  /** The value for pages outside a sandbox. */
   public static final SandboxNote NONE = new SandboxNote(false, "", "", "", "");
 
-  /** The sandbox that a request is in. */
+  /** Returns the state of the request's sandbox, if any. */
   public static Optional<SandboxState> state(HttpServletRequest request) {
     return Optional.ofNullable(request.getAttribute(OF_REQUEST)).map(SandboxState.class::cast);
   }
 
-  /** What is said of the sandbox that a request is in. */
+  /** Returns the banner for a request. */
   public static SandboxNote of(HttpServletRequest request) {
     return state(request)
         .map(
@@ -50,7 +50,7 @@ public record SandboxNote(boolean on, String now, String goesBy, String plays, S
         .orElse(NONE);
   }
 
-  /** How far its clock is ahead of this moment. */
+  /** Returns how far the sandbox's clock is ahead of the given time. */
   public static Duration ahead(HttpServletRequest request, Instant now) {
     return state(request).map(its -> Duration.between(now, its.now())).orElse(Duration.ZERO);
   }

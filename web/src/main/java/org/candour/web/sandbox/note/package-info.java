@@ -1,4 +1,6 @@
-/** What every page of a sandbox says of it. Imports the operating of the service alone. */
+/**
+ * The banner shown on every page of a sandbox. Depends only on the tenant administration services.
+ */
 @NullMarked
 package org.candour.web.sandbox.note;
 

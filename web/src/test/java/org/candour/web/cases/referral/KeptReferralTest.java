@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A referral that was sent too late")
+@DisplayName("A referral submitted after the session expired")
 class KeptReferralTest {
   private static final Pattern FIELD =
       Pattern.compile(
@@ -51,7 +51,10 @@ class KeptReferralTest {
         ReferralForm.of(scenes.type, scenes.caller(), said).page("/p/x/refer", List.of()));
   }
 
-  /** The last of several choices, every box, and words wherever words may be. */
+  /**
+   * Fills in the form: the last option of each choice, every checkbox, and text in every text
+   * field.
+   */
   private static Map<String, List<String>> answers(String page) {
     Map<String, List<String>> sent = new LinkedHashMap<>();
     Matcher field = FIELD.matcher(page);
@@ -79,7 +82,7 @@ class KeptReferralTest {
     return sent;
   }
 
-  /** What a page shows in its visible fields. */
+  /** Returns the values of the page's visible fields. */
   private static Map<String, List<String>> shown(String page) {
     Map<String, List<String>> shown = new TreeMap<>();
     Matcher field = FIELD.matcher(page);

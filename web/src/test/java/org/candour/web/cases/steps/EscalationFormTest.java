@@ -19,7 +19,7 @@ import org.candour.web.form.Submitted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The form to let a disagreement go up")
+@DisplayName("The form that escalates a disagreement")
 class EscalationFormTest {
   private static final StepForm.Place PLACE =
       new StepForm.Place("review-1", "decide", "escalate-disagreement");

@@ -39,7 +39,7 @@ class FactsFormTest {
         form(view, said).page(wrong));
   }
 
-  /** What a browser sends of this page, with these fields changed. */
+  /** Returns the form data that a browser submits for this page, with these fields changed. */
   private static Submitted sent(CaseView view, String page, String... changed) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     List<Field> fields = List.copyOf(view.framework().facts().values());

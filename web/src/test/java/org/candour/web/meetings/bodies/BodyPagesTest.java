@@ -46,7 +46,7 @@ import org.candour.web.form.Submitted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The pages of what comes round outside any one review")
+@DisplayName("The pages of recurring duties and meetings outside any one review")
 class BodyPagesTest {
   private static final String TEXT =
       """

@@ -274,7 +274,7 @@ class DraftPagesTest {
     assertTrue(html.contains("Of Ann") && html.contains("Somebody else changed"), html);
   }
 
-  /** Whoever changed a colleague's words back on purpose says so with one press. */
+  /** A user who deliberately reverted a colleague's change confirms that with one click. */
   @Test
   void let_somebody_choose_whether_their_text_counts_without_what_others_changed() {
     List<ClashView> lacks = List.of(new ClashView("The panel", "It meets monthly.", "It meets."));
@@ -410,7 +410,7 @@ class DraftPagesTest {
     assertTrue(new DraftText("policy", "nothing").of(policy()).isEmpty());
   }
 
-  /** Two drafts may have come as far as each other. */
+  /** Two drafts may have the same revision number. */
   @Test
   void take_no_form_that_was_made_from_another_draft() {
     DraftRow one = new DraftRow("01jgaaaaaa", "Changes to version 2", 2, DraftRow.State.OPEN, 2);

@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class AskedPartTest {
-  /** A form that was sent too late is kept with its address alone, which leads to the same form. */
+  /**
+   * A form submitted after the session expired is saved with only its URL, so that URL must lead to
+   * the same form.
+   */
   @ParameterizedTest
   @MethodSource("org.candour.web.policy.parts.PartPagesTest#drafts")
   void theAddressOfAFormLeadsBackToIt(OpenDraft draft) {

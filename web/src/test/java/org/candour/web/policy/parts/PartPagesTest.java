@@ -33,7 +33,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("The policy while it is written")
+@DisplayName("The policy editor")
 class PartPagesTest {
   private static final Pattern ID = Pattern.compile(" id=\"([^\"]+)\"");
   private static final Pattern FOR = Pattern.compile(" for=\"([^\"]+)\"");
@@ -110,7 +110,9 @@ class PartPagesTest {
     return sound(draft, "part.vm", pages.page(2));
   }
 
-  /** Rendered, with ids that are there once and labels that lead to one of them. */
+  /**
+   * Renders the page, asserting that its ids are unique and that every label refers to one of them.
+   */
   private static String sound(OpenDraft draft, String template, Object view) {
     String html = Render.page("policy/parts/" + template, draft.page("T"), view);
     List<String> ids = all(ID, html);
